@@ -6,7 +6,13 @@ import { collapseWhitespace, ellipsise, formatCount, joinList } from "../base/te
 import { mayPublish } from "../reading/publishing/audience";
 import { type Public, publicSeason } from "../reading/publishing/privacy";
 import { publicNotes } from "../reading/publishing/public-notes";
-import { type KnownText, publishedIn, withheldTest, type WithheldTest } from "../reading/publishing/withheld-passages";
+import {
+  goneFrom,
+  type KnownText,
+  publishedIn,
+  withheldTest,
+  type WithheldTest,
+} from "../reading/publishing/withheld-passages";
 import type { LabRegistry, Reading, Season, Session } from "../reading/session/session";
 import { withSuggestedSimulation } from "../reading/ideas/suggest-simulation";
 import { borrowGuides, createNoteRenderer } from "../reading/typesetting";
@@ -266,7 +272,7 @@ async function readSeasonNotes(
       notesOnPrivateParts(session.id, texts, guides),
     );
     copies.push(...skipped.map((name) => `The notes in “${name}”, which is a renamed file or a copy`));
-    const shown = mayPublish(season, "notes") ? publicNotes(all, known) : [];
+    const shown = mayPublish(season, "notes") ? publicNotes(all, { ...known, isGone: goneFrom(session) }) : [];
     filtered.push({ source: notesFolder, written: bodiesOf(all), published: bodiesOf(shown) });
     withheldCount += all.length - shown.length;
     const inComments = all.filter(({ coveredBy }) => coveredBy === "comment");
@@ -280,7 +286,8 @@ async function readSeasonNotes(
     published.push(...shown.map((note) => describeNote(note, session)));
   }
   const withheld =
-    formatCount(withheldCount, "note") + (mayPublish(season, "notes") ? ", marked as private or on private text" : "");
+    formatCount(withheldCount, "note") +
+    (mayPublish(season, "notes") ? ", marked as private or on text that is private or has changed" : "");
   return {
     bySession,
     filtered,

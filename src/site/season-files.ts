@@ -2,6 +2,7 @@
 import { existsSync, readFileSync, realpathSync, statSync } from "node:fs";
 import { isAbsolute, join, posix, relative, sep } from "node:path";
 import { decodeText } from "../reading/decode-text";
+import { commentMarks } from "../reading/markdown/comments-plugin";
 import { withoutFrontMatter } from "../reading/markdown/front-matter";
 import { mayPublish } from "../reading/publishing/audience";
 import { hasPrivateTag } from "../reading/publishing/privacy";
@@ -37,12 +38,18 @@ const scriptInDrawing =
 /** Returns a drawing without its comments. Latin-1 keeps every other byte as it is. */
 const publishedDrawing = (file: string): string => readFileSync(file, "latin1").replaceAll(/<!--[^]*?-->/g, "");
 
-/** Only Markdown has blocks for a tag to cover, so any other text is withheld whole. */
-function isTaggedText(file: string): boolean {
+/** Empty for a PDF, and for any other file that is not text. */
+function textIn(file: string): string {
   const bytes = readFileSync(file);
   const isBinary = decodeText(bytes.subarray(0, 4096)).includes("\0");
-  return !isBinary && !/\.pdf$/i.test(file) && hasPrivateTag(decodeText(bytes));
+  return isBinary || /\.pdf$/i.test(file) ? "" : decodeText(bytes);
 }
+
+const hasComment = (text: string): boolean =>
+  [...commentMarks].some(([opening, closing]) => {
+    const at = text.indexOf(opening);
+    return at >= 0 && text.includes(closing, at + opening.length);
+  });
 
 const aboutFile = "about.md";
 
@@ -111,7 +118,8 @@ export class SeasonFiles {
     if (scriptInDrawing.test(drawing)) return "it contains a script.";
     if (stats.size > BYTES_MAX)
       return `it is larger than ${BYTES_MAX / 1_000_000} MB. Upload it elsewhere and link to it.`;
-    if (isTaggedText(file)) return "it contains the tag #private.";
+    // Only Markdown has blocks for a tag to cover, so any other text is withheld whole.
+    if (hasPrivateTag(textIn(file))) return "it contains the tag #private.";
     const papers = season.sessions.flatMap(({ readings }) => readings.flatMap((reading) => reading.file ?? []));
     const isPaper = papers.some(
       (paper) => existsSync(join(folder, paper)) && realpathSync.native(join(folder, paper)) === file,
@@ -129,6 +137,10 @@ export class SeasonFiles {
       return "it may record where it was taken, which cannot be removed. Save a photo as JPEG or PNG, and link to a video.";
     const path = `${this.#source.path}files/${parts.map(encodeURIComponent).join("/")}`;
     if (!this.copies.has(path)) this.descriptions.push(`The file ${parts.join("/")} (${formatSize(bytes.length)})`);
+    if (!isDrawingPath(file) && hasComment(textIn(file)))
+      this.warnings.push(
+        `${join(this.#source.folder, ...parts)} is published with its comments. Remove them, or add #private to withhold the file.`,
+      );
     this.copies.set(path, bytes);
     return { path, size: bytes.length };
   }

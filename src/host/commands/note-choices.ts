@@ -3,8 +3,8 @@ import * as vscode from "vscode";
 import { noteSelections } from "../../reading/export/note-selections";
 import type { Note } from "../../reading/notes/note";
 import type { Public } from "../../reading/publishing/privacy";
-import { textAround } from "../../reading/publishing/withheld-passages";
 import type { SessionEntry } from "../library/catalogue";
+import { knownTextOf } from "../library/save-export";
 import { GatheredNotes } from "../notes/gathered-notes";
 import type { FeatureServices } from "./services";
 
@@ -19,7 +19,7 @@ export async function noteChoices(
     private: vscode.l10n.t("With my private notes too"),
   };
   const all = await new GatheredNotes(services.notes, services.library).all(entry);
-  return noteSelections(all, textAround(entry.session, entry.season))
+  return noteSelections(all, knownTextOf(entry))
     .filter(({ notes }) => notes.length > 0)
     .map(({ scope, notes, detail }) => ({ label: labels[scope], description: String(notes.length), detail, notes }));
 }

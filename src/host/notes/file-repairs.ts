@@ -73,7 +73,12 @@ export class FileRepairs {
   }
 
   /** Makes a file the one that is missing. `file` is where it is to be. */
-  async adopt({ files, folder }: MissingFile, chosen: vscode.Uri, file: vscode.Uri): Promise<void> {
+  async adopt(
+    entry: SessionEntry,
+    { files, folder }: MissingFile,
+    chosen: vscode.Uri,
+    file: vscode.Uri,
+  ): Promise<void> {
     const content = await this.#disk.read(chosen);
     const id = formatFileId(files.id);
     if (formatFileId(fileIdIn(content) ?? files.id) !== id)
@@ -82,8 +87,15 @@ export class FileRepairs {
       );
     if (folder.kind !== "personal" && isPrivateNotesFile(content))
       throw new Error(vscode.l10n.t("“{0}” is private, so it cannot go in the group's folder.", baseName(chosen)));
-    if (file !== chosen) await passGate(file, { content });
     const { anchors } = files;
+    if (file !== chosen && folder.kind !== "personal") {
+      const { notes } = readNotes(content, await this.#disk.read(anchors), entry.session);
+      if (notes.some(({ coveredBy }) => coveredBy === "passage"))
+        throw new Error(
+          vscode.l10n.t("“{0}” has a note on private text, so it cannot go in the group's folder.", baseName(chosen)),
+        );
+    }
+    if (file !== chosen) await passGate(file, { content });
     await moveNoteFiles(this.#files, { markdown: chosen, anchors }, { markdown: file, anchors }, id);
     await this.#store.search(folder);
   }

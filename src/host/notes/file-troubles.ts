@@ -173,7 +173,7 @@ export class FileTroubles implements vscode.Disposable {
       if (!(await vscode.window.showWarningMessage(question, { modal: true, detail }, vscode.l10n.t("Move It Back"))))
         return false;
     }
-    await this.#repairs.adopt(missing, file, place);
+    await this.#repairs.adopt(entry, missing, file, place);
     return true;
   }
 

@@ -410,7 +410,7 @@ function missingFile(
 
 /** Records what the group can read of a note in its folder, although it looks private. */
 function withExposure(note: Note): Note {
-  if (isMarkedPrivate(note)) return { ...note, isExposed: true };
+  if (isMarkedPrivate(note) || note.coveredBy === "passage") return { ...note, isExposed: true };
   const exposedComments = commentTexts(note.body);
   return exposedComments.length > 0 ? { ...note, exposedComments } : note;
 }

@@ -2,9 +2,9 @@
 import { uniqueBy } from "../../base/maps";
 import { formatCount, joinList } from "../../base/text";
 import type { Note } from "../notes/note";
-import type { Public } from "../publishing/privacy";
+import { isPrivateNote, type Public } from "../publishing/privacy";
 import { notesWithConsent, publicNotes } from "../publishing/public-notes";
-import type { KnownText } from "../publishing/withheld-passages";
+import { isOnGoneText, type KnownText } from "../publishing/withheld-passages";
 
 export interface NoteSelection {
   readonly scope: "session" | "paper" | "private";
@@ -24,8 +24,11 @@ export function selectNotes(all: readonly Note[], known?: KnownText): Record<Not
     origins.length > 0 ? [`${formatCount(origins.length, "note")} from ${joinList([...new Set(origins)])}`] : [];
   const bodies = new Set(all.map(({ body }) => body));
   const commented = shareable.filter(({ body }) => !bodies.has(body)).length;
+  const goneCount = all.filter((note) => known && !isPrivateNote(note) && isOnGoneText(note, known)).length;
+  const privateCount = all.length - shareable.length - goneCount;
   const withheld = [
-    ...(all.length > shareable.length ? [formatCount(all.length - shareable.length, "private note")] : []),
+    ...(privateCount > 0 ? [formatCount(privateCount, "private note")] : []),
+    ...(goneCount > 0 ? [`${formatCount(goneCount, "note")} on text that has changed`] : []),
     ...(commented > 0 ? [`the comments in ${formatCount(commented, "note")}`] : []),
   ];
   const sentence = (verb: string, ...items: readonly string[]): string =>

@@ -13,7 +13,7 @@ import {
   tagged,
   withoutPrivateTags,
 } from "../publishing/privacy";
-import { isOnWithheldText, withheldIn } from "../publishing/withheld-passages";
+import { isAmidWithheldText, isOnWithheldText, withheldIn } from "../publishing/withheld-passages";
 import {
   type AnchorsFile,
   type NoteAnchor,
@@ -174,17 +174,28 @@ function parseNotes(markdown: string, anchors: string, session: Session): FoundN
   return { notes: [...notes.values()], problems, summaryCover: covers.summary };
 }
 
-function isOnPrivatePassage(note: Note, session: Session): boolean {
-  if (!session.publicVersion) return false;
-  const { point } = note.target;
+/** Whether a note is on text that its session withholds. */
+export function isOnPrivatePassage(
+  note: Pick<Note, "body" | "target" | "citation" | "answers">,
+  session: Session,
+): boolean {
+  const { publicVersion } = session;
+  if (!publicVersion) return false;
+  const { point, section, quote } = note.target;
+  // Withholding a heading renumbers the anchors of its namesakes.
+  const title = session.sections.find(({ anchor }) => anchor === section)?.title;
+  const isInPrivateSection =
+    title !== undefined && !publicVersion.sections.some((each) => each.anchor === section || each.title === title);
   const isOnPrivatePoint = point !== undefined && privatePoints(session).some(({ id }) => id === point);
   // A private session may well read a paper that is no secret.
   const isOnPrivatePaper = !session.isPrivate && isPrivateReading(session, note.citation?.reading);
   return (
+    isInPrivateSection ||
     isOnPrivatePoint ||
     isOnPrivatePaper ||
     answersPrivateStep(note, session) ||
-    isOnWithheldText(note, withheldIn(session))
+    isOnWithheldText(note, withheldIn(session)) ||
+    (quote !== undefined && isAmidWithheldText(quote, withheldIn(session)))
   );
 }
 

@@ -2,7 +2,13 @@
 // note's broken Markdown cannot hide a mark in another, and so that most parts need no parse.
 import { readIntendedBlocks, splitIntoLines } from "../markdown/block-model";
 import { commentMarks } from "../markdown/comments-plugin";
-import { isDashedHeading, isOnlyTags, opensWithTags } from "../publishing/block-roles";
+import {
+  endsWithTagComment,
+  isDashedHeading,
+  isOnlyTags,
+  isTagComment,
+  opensWithTags,
+} from "../publishing/block-roles";
 import { findComments } from "../publishing/comments";
 import { hasPrivateMarks, hasPrivateTag } from "../publishing/privacy";
 import { withParagraphsJoined } from "../publishing/private-blocks";
@@ -28,9 +34,17 @@ function scopesOf({ parts }: NotesFile): readonly Scope[] {
   );
   let scope: Scope = {};
   const scopes = parts.map(
-    (part, at) => (scope = scopeAfter(part, scope, (mark) => (lastClosings.get(mark) ?? 0) > at)),
+    (part, at) =>
+      (scope = scopeAfter(withTagComment(part, parts[at - 1]), scope, (mark) => (lastClosings.get(mark) ?? 0) > at)),
   );
   return [{}, ...scopes];
+}
+
+/** A major heading starts a part, so a comment that tags it ends the part above. */
+function withTagComment(part: Part, above: Part | undefined): Part {
+  if (part.kind !== "text" || !above || !/^#+ /.test(part.raw)) return part;
+  const last = splitIntoLines(rawTextOf(above).trimEnd()).at(-1) ?? "";
+  return isTagComment(last) ? { ...part, raw: `${last}\n${part.raw}` } : part;
 }
 
 /** Whether a part may close a comment that an earlier one has opened with this mark. */
@@ -58,7 +72,8 @@ function scopeAfter(part: Part, before: Scope, isClosedBelow: (opening: string) 
     const isDashed = isDashedHeading(block);
     if (section && block.level <= section.level && !isCommented && (section.isDashed || !isDashed)) section = undefined;
     const last = opensWithTags(blocks[at + 1], lines) ? blocks[at + 1] : block;
-    const heading = lines.slice(block.start, last?.end).join("\n");
+    const first = endsWithTagComment(blocks[at - 1], lines) ? (blocks[at - 1]?.end ?? 0) - 1 : block.start;
+    const heading = lines.slice(first, last?.end).join("\n");
     if (hasPrivateTag(heading)) section ??= { level: block.level, raw: heading, isDashed };
   }
   if (!unclosed) return { section };

@@ -4,6 +4,7 @@ import { isStill } from "../scenes/scene";
 import { parseCue } from "../scenes/scene-syntax";
 import { withoutComments } from "./comments";
 import { hasPrivateTag } from "./privacy";
+import { hasRangeMark } from "./private-ranges";
 
 export const pointComment = /^\s*<!--\s*point:\s*([\w.-]+?)(\s+answered)?\s*-->\s*$/;
 
@@ -68,6 +69,13 @@ export function isTaggedProperties(block: Block | undefined, lines: readonly str
 /** Whether a block tags the heading that it follows. */
 export const opensWithTags = (block: Block | undefined, lines: readonly string[]): boolean =>
   startsWithTagLine(block, lines) || isTaggedProperties(block, lines);
+
+/** Whether a line is a comment of tags. Such a comment tags a heading below it. */
+export const isTagComment = (line: string): boolean =>
+  /^\s*(?:<!--|%%)/.test(line) && isOnlyTags(line) && !hasRangeMark(line);
+
+export const endsWithTagComment = (block: Block | undefined, lines: readonly string[]): boolean =>
+  (block?.kind === "paragraph" || block?.kind === "comment") && isTagComment(lines[block.end - 1] ?? "");
 
 /** Whether a block has no words of its own at its place: a comment, a definition, or the id of the block above. */
 export const isInvisible = (block: Block, lines: readonly string[]): boolean =>

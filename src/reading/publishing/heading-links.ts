@@ -6,11 +6,11 @@ import { parseAnchor, safeDecodeUri, slugOf } from "../page/anchor";
 import { withoutPrivateTags } from "./privacy";
 import type { KnownText } from "./withheld-passages";
 
-/** Captures the file, the headings, the bar and the label. A block's id and a PDF's page are not headings. */
-const wikiLink = /\[\[(?!\s)([^[\]|#\n]*)#(?!\^|page=)([^[\]|]+?)(?:(\\?\|)([^[\]]*))?\]\]/g;
+/** Captures the file, the headings, the bar and the label. A block's id counts as one, unless it is a note's. */
+const wikiLink = /\[\[(?!\s)([^[\]|#\n]*)#(?!\^n-|page=)([^[\]|]+?)(?:(\\?\|)([^[\]]*))?\]\]/g;
 
 /** Captures the file, session or address up to its anchor. Copy Link writes "&at=", or an address on the website. */
-const upToAnchor = String.raw`(?!https?:(?!\S*/sessions/[^\s/]+/[\w-]+(?:\.html)?#)|lab:|step:|reading:)([^\s()<>#]*?)(?:#|&at=)(?!\^)`;
+const upToAnchor = String.raw`(?!https?:(?!\S*/sessions/[^\s/]+/[\w-]+(?:\.html)?#)|lab:|step:|reading:)([^\s()<>#]*?)(?:#|&at=)(?!\^n-)`;
 
 const linkTitle = String.raw`(?:\s+(?:"[^"]*"|'[^']*'))?`;
 
@@ -76,11 +76,16 @@ const plainLabel = "section";
 
 export const hasHeadingLink = (text: string): boolean => text.includes("[[") && text.search(wikiLink) >= 0;
 
-/** Returns the letters and digits of each heading as a link may spell it: with or without its tag, or as its anchor. */
-export const headingKeys = (markdown: string): readonly string[] =>
-  allBlocks(readIntendedBlocks(markdown)).flatMap((block) =>
+/**
+ * Returns the letters and digits of each heading as a link may spell it: with or without its tag, or as its anchor. A
+ * block's id names a place in its author's words too.
+ */
+export const headingKeys = (markdown: string): readonly string[] => [
+  ...allBlocks(readIntendedBlocks(markdown)).flatMap((block) =>
     block.kind === "heading" ? [block.text, withoutPrivateTags(block.text)].flatMap(spellingsOf) : [],
-  );
+  ),
+  ...(markdown.match(/(?<=^|\s)\^[\w-]+(?=[ \t]*$)/gm) ?? []).map(lettersAndDigits),
+];
 
 const spellingsOf = (title: string): readonly string[] =>
   [title, title.replace(/^section\s+(?=\S)/i, ""), slugOf(title.replace(/\]\([^)]*\)/g, ""))].map(lettersAndDigits);

@@ -84,13 +84,6 @@ export function isMarkedPrivate(note: NoteText): boolean {
   return cause !== undefined && !["passage", "note above", "text below"].includes(cause);
 }
 
-/** Drops the text around a note's passage if it has a private mark. The note is then found by its passage alone. */
-export function withoutMarkedContext<N extends { readonly target?: Note["target"] | undefined }>(note: N): N {
-  const quote = note.target?.quote;
-  if (!quote || !hasPrivateMarks(quote.prefix + quote.suffix)) return note;
-  return { ...note, target: { ...note.target, quote: { ...quote, prefix: "", suffix: "" } } };
-}
-
 export const tagged = (body: string): string => `${body}\n\n#private`.trimStart();
 
 /** Tags a note that is private only because of its place in a file, so that it stays private in another place. */

@@ -4,6 +4,7 @@ import { allBlocks, type Block, type Container, type Fence, linesOfBlock } from 
 import { isInArticle } from "../markdown/text-sections";
 import { isMinutesTitle } from "../meeting/minutes-title";
 import {
+  endsWithTagComment,
   isAnswerCallout,
   isAttribution,
   isCaption,
@@ -20,6 +21,7 @@ import {
   textOf,
 } from "./block-roles";
 import { withoutSyntaxComments } from "./comments";
+import { isRangeEnd } from "./private-ranges";
 
 /** 0-based lines. `end` is exclusive. */
 type LineRange = Pick<Block, "start" | "end">;
@@ -79,7 +81,8 @@ export function coveredRanges(blocks: readonly Block[], end: number, text: Marke
     const section = sectionOpenedAt(position, text);
     sectionEnd = section?.end ?? sectionEnd;
     const parts = markedParts(block, position, text);
-    const targets = isLoneTag(block, text.lines) ? [at, ...neighboursOf(position, text)] : [at];
+    const hasNeighbours = isLoneTag(block, text.lines) && !closesRange(block, text);
+    const targets = [at, ...(hasNeighbours ? neighboursOf(position, text) : []), ...taggedHeading(position, text)];
     const own = parts ?? targets.flatMap((each) => withBelongings({ ...position, at: each }, text));
     return section ? [section, ...own] : own;
   });
@@ -87,6 +90,20 @@ export function coveredRanges(blocks: readonly Block[], end: number, text: Marke
 
 const holdsMark = (range: LineRange, { marked }: MarkedText): boolean =>
   linesOfBlock(range).some((line) => marked.has(line));
+
+/** Whether a block's last line closes a range. A stray closing mark, with no range above it, is an ordinary tag. */
+function closesRange({ end }: Block, { lines, marked }: MarkedText): boolean {
+  const above = lines.findLastIndex((line, at) => at < end - 1 && line.trim() !== "");
+  return isRangeEnd(lines[end - 1] ?? "") && marked.has(above);
+}
+
+/** Returns the heading below a comment of tags, or directly below a lone tag. */
+function taggedHeading({ blocks, at }: Position, text: MarkedText): readonly number[] {
+  const [block, next] = blocks.slice(at, at + 2);
+  if (!block || next?.kind !== "heading" || closesRange(block, text)) return [];
+  const touches = !text.ignoresLayout && block.end === next.start && isLoneTag(block, text.lines);
+  return touches || endsWithTagComment(block, text.lines) ? [at + 1] : [];
+}
 
 /** A lone tag may be meant for the block above it or for the one below, and for a heading only after a rule. */
 function neighboursOf({ blocks, at }: Position, { lines }: MarkedText): readonly number[] {
@@ -213,6 +230,7 @@ function followersOf({ blocks, at, end }: Position, text: MarkedText): readonly 
   let above = owner;
   for (const [offset, block] of blocks.slice(at + 1).entries()) {
     const isLaidOutBelow = !text.ignoresLayout && isAttached(block, above, owner, text.lines);
+    if (closesRange(blocks[at + offset] ?? owner, text) && !isLaidOutBelow) break;
     if (isInvisible(block, text.lines) && !isLaidOutBelow) continue;
     if (!isLaidOutBelow && !isIntroduced(block, above, owner, text.lines)) break;
     const previous = blocks.slice(0, at + offset + 1).findLast((each) => each === above || each.kind !== "comment");
@@ -222,14 +240,14 @@ function followersOf({ blocks, at, end }: Position, text: MarkedText): readonly 
   return followers;
 }
 
-/** Text introduces everything up to the next paragraph or topic. A figure is followed only by its caption or notes. */
+/** Text or a point introduces all up to the next paragraph or topic. A figure has only its caption or notes. */
 function isIntroduced(block: Block, above: Block, owner: Block, lines: readonly string[]): boolean {
   if (block.kind === "heading" || block.kind === "rule" || isPoint(block) || isCue(block, lines)) return false;
   if (block.kind === "paragraph" && !isPicture(block, lines))
     return isLeadIn(above, lines) || isCaptionOf(block, above, lines);
   // Two callouts in a row are separate remarks, unless the second answers the first.
   if (owner.kind === "quote" && above.kind === "quote" && block.kind === "quote") return isAnswerCallout(block, lines);
-  return isText(owner) || (block.kind === "container" && owner.kind !== "container");
+  return isText(owner) || isPoint(owner) || (block.kind === "container" && owner.kind !== "container");
 }
 
 const isText = ({ kind }: Block): boolean => kind === "paragraph" || kind === "quote" || kind === "list";

@@ -3,14 +3,22 @@
 const named = (words: string): string => String.raw`(?:private[ :/_-]+(?:${words})|(?:${words})[ :_-]+private)`;
 const inComment = (text: string): string => String.raw`(?:<!--|%%)\s*(?:${text})\s*(?:-->|%%)`;
 
+/** After a space, the word must end its line or clause, because a tag may precede a sentence such as "End it". */
+const asTag = (words: string): string =>
+  String.raw`#private(?:[/_-](?:${words})\b|[ \t:]+(?:${words})(?=[\s*_.]*(?:$|:|-->|%%)))`;
+
 const openingComment = inComment(`private|${named("start|begin")}`);
 const closingComment = inComment(String.raw`/\s*private|${named("end|stop")}`);
 const closedRange = new RegExp(`${openingComment}[^]*?${closingComment}`, "iy");
-const opening = new RegExp(String.raw`${openingComment}|#private[/_-](?:start|begin)\b`, "i");
-const closing = new RegExp(String.raw`${closingComment}|#private[/_-](?:end|stop)\b`, "i");
+const opening = new RegExp(`${openingComment}|${asTag("start|begin")}`, "i");
+const closing = new RegExp(`${closingComment}|${asTag("end|stop")}`, "i");
 const remark = new RegExp(String.raw`[\p{L}\p{N}].*${inComment("private")}\s*$`, "iu");
 
 export const hasRangeMark = (text: string): boolean => opening.test(text) || closing.test(text);
+
+/** Whether a line says nothing but that a range ends. */
+export const isRangeEnd = (line: string): boolean =>
+  closing.test(line) && !opening.test(line) && !/[\p{L}\p{N}]/u.test(line.replace(closing, ""));
 
 /** Returns the offset after the comment that closes a range, if a comment opens one at `from`. */
 export function endOfRangeAt(markdown: string, from: number): number | undefined {

@@ -3,12 +3,12 @@
 import { lettersAndDigits } from "../../base/text";
 import type { ExportedBrief } from "../export/export-brief";
 import { placeInGuide } from "../path/brief";
-import type { Season, Session } from "../session/session";
+import type { Session } from "../session/session";
 import { withoutComments } from "./comments";
 import { withoutHeadingsInNote } from "./heading-links";
 import { withoutCopiedLabels } from "./note-link-labels";
 import { hasPrivateTag, type Public, publicSession } from "./privacy";
-import { allPublished, shownTextOf, textAround, withheldIn } from "./withheld-passages";
+import { allPublished, type KnownText, shownTextOf, textAround, withheldIn } from "./withheld-passages";
 
 /** A shorter text, such as the label "Summary", may occur in a private passage by chance. */
 const quotationLengthMin = 12;
@@ -37,14 +37,17 @@ function isPrivateGuess({ context, text }: Item, session: Session): boolean {
 }
 
 /** A quotation of the page skips what the page hides, such as a scene's headline, so it is compared piece by piece. */
-function quotesPrivateText({ context }: Item, session: Session): boolean {
-  const passage = context.split(" · ").includes(placeInGuide) ? /“([^]*)”/.exec(context)?.[1] : undefined;
-  return passage !== undefined && withheldIn(session)(passage);
+function quotesPrivateText({ context }: Item, session: Session, { isGone }: KnownText): boolean {
+  const passage = context.split(" · ").includes(placeInGuide) ? /(?:^| · )“([^]*)”/.exec(context)?.[1] : undefined;
+  return passage !== undefined && (withheldIn(session)(passage) || isGone?.(passage) === true);
 }
 
 /** A website's sessions have nothing private, so it passes none. */
-export function publicBrief(brief: ExportedBrief, session?: Session, season?: Season): Public<ExportedBrief> {
-  const known = session ? textAround(session, season ?? { sessions: [] }) : allPublished;
+export function publicBrief(
+  brief: ExportedBrief,
+  session?: Session,
+  known = session ? textAround(session, { sessions: [] }) : allPublished,
+): Public<ExportedBrief> {
   const [written = "", shown = ""] = session?.publicVersion ? [session, session.publicVersion].map(searchedTextOf) : [];
   const questions = new Set(session?.points.map(({ text }) => lettersAndDigits(text)));
   const isPrivate = (text: string): boolean => {
@@ -56,7 +59,7 @@ export function publicBrief(brief: ExportedBrief, session?: Session, season?: Se
     title,
     items: items
       .filter(({ context, text }) => ![text, ...context.split(" · ")].some(isPrivate))
-      .filter((item) => !session || !(isPrivateGuess(item, session) || quotesPrivateText(item, session)))
+      .filter((item) => !session || !(isPrivateGuess(item, session) || quotesPrivateText(item, session, known)))
       .map((item) => ({
         ...item,
         context: withoutComments(item.context),

@@ -4,16 +4,21 @@ import type { Note } from "../notes/note";
 import { withoutComments } from "./comments";
 import { withoutHeadingsInNote } from "./heading-links";
 import { withoutCopiedLabels } from "./note-link-labels";
-import { hasPrivateMarks, isPrivateNote, type Public, withOwnTag } from "./privacy";
-import { isOnWithheldText, nothingKnown, type WithheldTest } from "./withheld-passages";
+import { isPrivateNote, type Public, withOwnTag } from "./privacy";
+import {
+  isOnGoneText,
+  isOnWithheldText,
+  type KnownText,
+  nothingKnown,
+  withoutWithheldContext,
+} from "./withheld-passages";
 
-/** Omits private notes, the comments in the others, and any context of a passage that reaches into withheld text. */
+/** Omits the notes that are or may have been private, and the others' comments and context in withheld text. */
 export function publicNotes(notes: readonly Note[], known = nothingKnown): readonly Public<Note>[] {
-  const { isWithheld } = known;
   // A heading is part of the summary, which may be private.
   const kept = notes.flatMap(({ underHeading: _heading, exposedComments: _comments, ...note }) => {
-    if (isPrivateNote(note) || isOnWithheldText(note, isWithheld)) return [];
-    const shown = withoutNoteComments(withoutWithheldContext(note, isWithheld));
+    if (isPrivateNote(note) || isOnWithheldText(note, known.isWithheld) || isOnGoneText(note, known)) return [];
+    const shown = withoutNoteComments(withoutGoneSection(withoutWithheldContext(note, known), known));
     const wasOnlyComment = shown.body === "" && note.body !== "" && !note.citation && !note.target.quote;
     return wasOnlyComment ? [] : [shown];
   });
@@ -46,11 +51,10 @@ function withoutUncitedFootnotes(notes: readonly Note[]): readonly Note[] {
 export const notesWithConsent = (notes: readonly Note[]): readonly Public<Note>[] =>
   notes.map((note) => withOwnTag(note) as Public<Note>);
 
-function withoutWithheldContext(note: Note, isWithheld: WithheldTest): Note {
-  const { quote } = note.target;
-  if (!quote) return note;
-  const reaches = hasPrivateMarks(quote.prefix + quote.suffix) || isWithheld(quote.prefix + quote.exact + quote.suffix);
-  return reaches ? { ...note, target: { ...note.target, quote: { ...quote, prefix: "", suffix: "" } } } : note;
+/** A section's anchor spells out its heading. */
+function withoutGoneSection(note: Note, { isGone }: KnownText): Note {
+  const { section = "", ...target } = note.target;
+  return isGone?.(section.replace(/^section-|--\d+$/g, "")) ? { ...note, target } : note;
 }
 
 /** The reader may have typed a comment into the quotation too. */

@@ -1,9 +1,9 @@
 // Recognises copies of a session's private text. A note holds a copy of its passage, and an answer one of its question.
 import { memoize } from "../../base/maps";
 import { lettersAndDigits } from "../../base/text";
-import type { Note } from "../notes/note";
+import type { Note, Quote } from "../notes/note";
 import type { Season, Session } from "../session/session";
-import { publicSession } from "./privacy";
+import { hasPrivateMarks, publicSession } from "./privacy";
 
 /** Returns whether a passage of a rendered page repeats text that is withheld. */
 export type WithheldTest = (passage: string) => boolean;
@@ -14,6 +14,8 @@ export const nothingWithheld: WithheldTest = () => false;
 export interface KnownText {
   readonly isWithheld: WithheldTest;
   readonly isPublished: (passage: string) => boolean;
+  /** See `goneFrom`. Absent if the notes' session cannot have had private text, or if its passages are not shown. */
+  readonly isGone?: WithheldTest | undefined;
 }
 
 /** The default, so that a way out which passes nothing names no session's heading. */
@@ -55,6 +57,34 @@ export function publishedIn(sessions: readonly Session[]): KnownText["isPublishe
     (letters ??= lettersAndDigits(textOf(sessions.map(publicSession)))).includes(lettersAndDigits(passage));
 }
 
+/** What interrupts a source's words: a link's target, a footnote's mark, a comment, an HTML tag or an entity. */
+const unshownMarkup = /\]\((?:[^()]|\([^()]*\))*\)|\]\[[^\]]*\]|\[\^[^\]]*\]|\[\[[^[\]|]*\||<\/?[a-z!][^<>]*>|&\w+;/gi;
+
+/**
+ * Returns a test for the passages with words that a session's public text lacks. Such a passage may have been private
+ * before its author reworded or deleted it.
+ */
+export const goneFrom = memoize((written: Session): WithheldTest => {
+  let letters: string | undefined;
+  const lettersOf = (session: Session): string => {
+    const guides = written.borrowed?.map((guide) => publicSession(guide.session)) ?? [];
+    const text = [textOf([session, ...guides]), ...session.retired.map((point) => point.text)].join("\n");
+    return lettersAndDigits(text + text.replace(unshownMarkup, ""));
+  };
+  return (passage) =>
+    passage.split("\n").some((line) => !isCoveredBy((letters ??= lettersOf(publicSession(written))), line));
+});
+
+/** Whether each letter of a line lies in a run that `letters` has. */
+function isCoveredBy(letters: string, line: string): boolean {
+  const own = lettersAndDigits(line);
+  if (letters.includes(own)) return true;
+  let end = 0;
+  for (let at = 0; at <= end && at + runLength <= own.length; at++)
+    if (letters.includes(own.slice(at, at + runLength))) end = at + runLength;
+  return end === own.length;
+}
+
 /** Also recognises the private text of the season's other sessions, as its website does. */
 export function textAround(session: Session, { sessions }: Pick<Season, "sessions">): KnownText {
   const guides = session.borrowed?.map((guide) => guide.session) ?? [];
@@ -64,8 +94,34 @@ export function textAround(session: Session, { sessions }: Pick<Season, "session
   return { isWithheld: (passage) => withheldIn(session)(passage) || inSeason(passage), isPublished };
 }
 
-export function isOnWithheldText({ body, answers, target }: Note, isWithheld: WithheldTest): boolean {
-  // An answer starts with its question.
-  const [question = ""] = answers === undefined ? [] : body.split("\n\n");
-  return isWithheld(target.quote?.exact ?? "") || isWithheld(question);
+type QuotingNote = Pick<Note, "body" | "answers" | "target">;
+
+/** An answer starts with its question. */
+const questionOf = ({ body, answers }: QuotingNote): string => (answers && body.split("\n\n")[0]) ?? "";
+
+export const isOnWithheldText = (note: QuotingNote, isWithheld: WithheldTest): boolean =>
+  isWithheld(note.target.quote?.exact ?? "") || isWithheld(questionOf(note));
+
+/** Of the questions that a note answers, only the group's are sure to be in the session's text. */
+export const isOnGoneText = (note: QuotingNote, { isGone = nothingWithheld }: KnownText): boolean =>
+  isGone(note.target.quote?.exact ?? "") || (note.answers?.startsWith("point:") === true && isGone(questionOf(note)));
+
+/** Whether a passage lies amid withheld text on its line. Its own words may also occur in public. */
+export function isAmidWithheldText({ exact, prefix, suffix }: Quote, isWithheld: WithheldTest): boolean {
+  const sides = [`${prefix.split("\n").at(-1)}${exact}`, `${exact}${suffix.split("\n")[0]}`];
+  const longer = sides.filter((side) => lettersAndDigits(side) !== lettersAndDigits(exact));
+  return longer.length > 0 && longer.every(isWithheld);
+}
+
+/** Drops the text around a note's passage if it may be private. The note is then found by its passage alone. */
+export function withoutWithheldContext<N extends { readonly target?: Note["target"] | undefined }>(
+  note: N,
+  { isWithheld, isGone = nothingWithheld }: Omit<KnownText, "isPublished">,
+): N {
+  const quote = note.target?.quote;
+  if (!quote) return note;
+  const { prefix, exact, suffix } = quote;
+  const passage = prefix + exact + suffix;
+  if (!hasPrivateMarks(prefix + suffix) && !isWithheld(passage) && !isGone(passage)) return note;
+  return { ...note, target: { ...note.target, quote: { ...quote, prefix: "", suffix: "" } } };
 }

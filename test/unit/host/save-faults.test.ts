@@ -93,7 +93,7 @@ it.each(saves)("%s loses no text, whichever operation fails", async (_, paper, c
 
 const around = { prefix: "when ", suffix: " again", start: 40 };
 const paperNotes = `${home}/pdfs/Keeping the Harbour Lamps Lit.md`;
-const club = { "/club/sessions/spring/9-test.md": sessionText() };
+const club = { "/club/sessions/spring/9-test.md": `${sessionText()}\n## Outage #private\n\nIt lasted.\n` };
 
 /** A reader's two notes, and something that moves them. */
 interface Move {
@@ -167,6 +167,15 @@ const moves: Readonly<Record<string, Move>> = {
     isShared: true,
     choices: [],
     run: (_, { save }) => save({ kind: "edit", id: "n-first", fields: { body: "FIRST #private" } }).catch(() => {}),
+    target: `${home}/spring (club)/`,
+  },
+  "reattaching a shared note to private text": {
+    isShared: true,
+    choices: [],
+    run: (_, { save }) => {
+      const target = { session: "s9", section: "section-outage-private" };
+      return save({ kind: "edit", id: "n-first", fields: { target } }).catch(() => {});
+    },
     target: `${home}/spring (club)/`,
   },
 };

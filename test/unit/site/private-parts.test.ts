@@ -51,6 +51,35 @@ it("leaves out an attached text that has the tag, in any encoding, with a warnin
   expect(warnings.match(/\w\.txt(?= is left out: it contains the tag)/g)).toEqual(["a.txt", "b.txt"]);
 });
 
+it("warns of a comment in an attached text, which is copied as it is", async () => {
+  const { words, warnings } = await publish("[a](a.txt) [b](b.txt) [c](c.txt)", {
+    "a.txt": "PLAIN1 %% the answer\nis 3 %%",
+    "b.txt": "PLAIN2 <!-- the answer -->",
+    "c.txt": "PLAIN3 is 100%% sure",
+  });
+  expect(words).toEqual(["PLAIN1", "PLAIN2", "PLAIN3"]);
+  expect(warnings.match(/\w\.txt(?= is published with its comments)/g)).toEqual(["a.txt", "b.txt"]);
+});
+
+it("withholds a note whose passage has left the session, and whatever else a note has copied from there", async () => {
+  const selector = [
+    { type: "FragmentSelector", value: "section-SECRET" },
+    { type: "TextQuoteSelector", exact: "Oars", prefix: "SECRET ", suffix: " row" },
+  ];
+  const { words } = await publish("Oars row [the boats](https://example.org/a)[^1] *home*.\n\n[^1]: Slowly.", {
+    "../../notes/club/1-a.bo.md": [
+      "## Note on a passage ^n-a\n\n> Oars row the boats SECRET\n\nSECRET",
+      "## Note on a passage ^n-b\n\n> row the boats home.\n\nPLAIN1",
+      "## Note on a passage ^n-c\n\n> Oars\n\nPLAIN2",
+    ].join("\n\n"),
+    "../../notes/club/1-a.bo.anchors.json": JSON.stringify({
+      version: 1,
+      notes: { "n-c": { motivation: "commenting", target: { source: "s1", selector }, created: "", modified: "" } },
+    }),
+  });
+  expect(words).toEqual(["PLAIN1", "PLAIN2"]);
+});
+
 it("skips a private file whatever its name, and publishes a page that has properties", async () => {
   const { words } = await publish("[a](page.md)", {
     "prep.md": "---\ntags: [private]\n---\nSECRET",
@@ -72,9 +101,22 @@ it("withholds the notes on a private question, on its follow-up and on a private
   expect(words).toEqual(["PLAIN1"]);
 });
 
+it("withholds the notes in a section below a comment that holds the tag", async () => {
+  const notes =
+    "# Notes\n\nMine.\n\n<!-- #private -->\n## Ours\n\n**Note** ^n-a\n\nSECRET\n\n**Note** ^n-b\n\nSECRET\n\n## Theirs\n\n**Note** ^n-c\n\nPLAIN1";
+  expect((await publish("", { "../../notes/club/1-a.bo.md": notes })).words).toEqual(["PLAIN1"]);
+});
+
 it("withholds a private heading's words from the links in other files", async () => {
   const { words } = await publish("[PLAIN1](page.md)\n\n## SECRET #private", {
     "page.md": "[[1-a#SECRET]] [PLAIN2](session:s1#SECRET) [SECRET](session:s1#secret-private)",
+  });
+  expect(words).toEqual(["PLAIN1", "PLAIN2"]);
+});
+
+it("withholds a private block's id from the links to it", async () => {
+  const { words } = await publish("[PLAIN1](page.md) [[#^SECRET]] [a](#^SECRET)\n\nOurs #private ^SECRET", {
+    "page.md": "[[1-a#^SECRET]] ![[1-a#^SECRET]] [PLAIN2](1-a.md#^SECRET)",
   });
   expect(words).toEqual(["PLAIN1", "PLAIN2"]);
 });

@@ -83,7 +83,7 @@ describe("publishing a season", () => {
     const prepared = await site.prepare();
     expect(prepared.published).toContain("A note on session 2 (ada): “SECRETNOTE”");
     expect(prepared.published).toContain("1 question, with the name Ada");
-    expect(prepared.withheld).toContain("2 notes, marked as private or on private text");
+    expect(prepared.withheld).toContain("2 notes, marked as private or on text that is private or has changed");
     expect(existsSync(site.out), "nothing is written before the organiser has seen the list").toBe(false);
     await prepared.write();
     expect(site.secrets()).toEqual(["ANSWER", "CODE", "NOTE", "PDF", "ROOM", "ZOOM"].map((name) => `SECRET${name}`));

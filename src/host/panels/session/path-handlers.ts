@@ -12,7 +12,7 @@ import type { pathCoreContract } from "../../../wire/path";
 import type { RpcHandlers } from "../../../wire/rpc";
 import type { SessionEntry } from "../../library/catalogue";
 import { offerToOpen, stylesheet } from "./export-files";
-import { refuseIfPrivate, saveExport } from "../../library/save-export";
+import { knownTextOf, refuseIfPrivate, saveExport } from "../../library/save-export";
 import { stemOf } from "../../library/note-locations";
 import type { CoreServices } from "../../library/core";
 
@@ -40,7 +40,7 @@ async function exportBrief(
   const chosen = publicSession(entry.session).readings.filter(({ id }) => readings.some((each) => each.id === id));
   const content = { ...brief, citations: chosen.map(formatPlainCitation) };
   const isMarkdown = ({ path }: vscode.Uri): boolean => /\.md$/i.test(path);
-  const shown = publicBrief(content, entry.session, entry.season);
+  const shown = publicBrief(content, entry.session, knownTextOf(entry));
   const saved = await saveExport({
     name: `${stemOf(entry)} (brief).html`,
     filters: { HTML: ["html"], Markdown: ["md"] },

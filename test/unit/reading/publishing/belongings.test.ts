@@ -37,7 +37,7 @@ describe("a link to a heading", () => {
   );
 
   it.each([
-    "[[#Open sea]] [here](#open-sea) [[#^block]] [[paper.pdf#page=3]] [web](https://example.org/#qq-more)",
+    "[[#Open sea]] [here](#open-sea) [[#^block]] [[paper.pdf#page=3]] [web](https://example.org/#qq-more) ^block",
     "`list[[#x]]` and [[ $# -gt 0 ]]",
     "```\nlist[[#x]]\n```",
   ])("%j stays", (text) => expect(withoutPrivateText(text + sections)).toContain(text));
@@ -122,7 +122,7 @@ it("an exported note or brief names no private heading of any session, and no he
     modified: "",
   } as const;
   const brief = { title: "", subtitle: "", lists: [{ title: "", items: [{ context: "", text: body }] }] };
-  expect(publicBrief(brief, session, season).lists[0]?.items).toMatchObject([{ text: shown }]);
+  expect(publicBrief(brief, session, textAround(session, season)).lists[0]?.items).toMatchObject([{ text: shown }]);
   expect(publicNotes([note], textAround(session, season))).toMatchObject([{ body: shown }]);
 });
 

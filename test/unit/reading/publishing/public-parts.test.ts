@@ -5,7 +5,7 @@ import { needsAudience } from "../../../../src/reading/publishing/audience";
 import { findContactDetails } from "../../../../src/reading/publishing/contact-details";
 import { withheldLinks } from "../../../../src/reading/publishing/heading-links";
 import { noteLinkLabel } from "../../../../src/reading/publishing/note-link-labels";
-import { ifUnmarked, isMarkedPrivate, withoutMarkedContext } from "../../../../src/reading/publishing/privacy";
+import { ifUnmarked, isMarkedPrivate } from "../../../../src/reading/publishing/privacy";
 import {
   firstLineWithMixedEntries,
   publicProblems,
@@ -14,6 +14,7 @@ import {
 } from "../../../../src/reading/publishing/private-fields";
 import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
 import { publicBrief } from "../../../../src/reading/publishing/public-brief";
+import { nothingKnown, withoutWithheldContext } from "../../../../src/reading/publishing/withheld-passages";
 import { publicNotes } from "../../../../src/reading/publishing/public-notes";
 import { isLeftOpen, minuteLines } from "../../../../src/reading/publishing/public-recap";
 import { parse, sessionText } from "../session/session-text";
@@ -122,7 +123,7 @@ describe("a note", () => {
     expect([note("a"), note("%%qq%%")].map(ifUnmarked)).toEqual([note("a"), undefined]));
 
   it("keeps its passage, but not the marked text around it", () =>
-    expect(withoutMarkedContext(on("a", "qq #private ", " qq"))).toEqual(on("a")));
+    expect(withoutWithheldContext(on("a", "qq #private ", " qq"), nothingKnown)).toEqual(on("a")));
 
   it("loses the comments in its quotations", () => {
     const cited = (text: string): Note =>

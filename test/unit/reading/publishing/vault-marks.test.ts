@@ -58,6 +58,17 @@ describe.each(["Did the qqbird migration cause our outage?", "Why qq?"])("the mi
 
 it.each([
   "zz1¶a¶#private/start¶qq1¶qq2¶qq3¶#private/end¶b¶zz2",
+  "zz1¶#private start¶qq1¶#private end of qq2¶qq3¶#private end¶zz2",
+  "zz1¶qq1 #private start of qq2¶zz2",
+  "zz1¶a¶#private/start¶qq1¶#private/end¶- zz2¶zz3",
+  "zz1¶#private start/nqq1:/n#private end¶- zz2",
+  "zz1.¶<!-- private -->¶qq1:¶<!-- /private -->¶- zz2",
+  "zz1¶a.¶<!-- #private -->/n### qq1¶qq2¶qq3¶### zz2",
+  "zz1¶a.¶%% #private %%¶### qq1¶qq2¶qq3¶### zz2",
+  "zz1¶a.¶#private/n### qq1¶qq2¶qq3¶### zz2",
+  "zz1¶a./n<!-- #private -->/n### qq1¶qq2¶qq3¶### zz2",
+  "::: point s1.q.1/nqq1? #private/n:::¶> [!answer]/n> qq2¶zz1",
+  "::: point s1.q.1/nqq1? #private/n:::¶- qq2¶::: point s1.q.2/nzz1?/n:::¶- zz2",
   "zz1¶<!-- private -->/nqq1/n<!-- /private -->¶zz2",
   "zz1.¶%% begin private %%¶qq1¶## qq2¶qq3¶%% end private %%¶zz2",
   "zz1¶qq1 <!-- private -->qq2<!-- /private -->¶zz2",

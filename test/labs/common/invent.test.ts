@@ -127,5 +127,5 @@ it.runIf(isTested("spanner"))("a request that followed a reply still waits for i
   const lab = findLab("spanner")!;
   const { attack } = checkerOf(lab, statesMax)(newGame);
   const { ending } = showTrial(lab, attack!, [], repairsIn(lab, ["wait"])[0]!);
-  expect(describeEnding(ending)).toBe("Ann is told: saved at 108. Ben is told: saved at 109.");
+  expect(describeEnding(ending)).toBe("Ann has made the album private. The boss cannot see Ben's photo.");
 });

@@ -286,7 +286,7 @@ export async function breakRule(lab: Frame, id: string): Promise<void> {
   await item.getByRole("button", { name: "Watch it fail" }).click();
 }
 
-export const scenarioButton = (lab: Frame): Locator => lab.getByRole("button", { name: /^Run: / });
+export const scenarioButton = (lab: Frame): Locator => lab.getByRole("button", { name: /^Run(: |s$)/ });
 
 export async function chooseScenario(lab: Frame, title: string): Promise<void> {
   await scenarioButton(lab).click();

@@ -31,15 +31,15 @@ export const claims: readonly Claim<F4Types>[] = [
   ],
   [
     /^(Cell \w) block (\d+): ×/,
-    ({ stateOf }, id, block) => {
+    ({ stateOf, down }, id, block) => {
       const { volumes, away } = (stateOf(id) as Cell).disk;
       return (
+        down.includes(id) ||
         away.some(({ blocks }) => blocks.includes(+block)) ||
         Object.values(volumes).some((blocks) => blocks[+block] === null)
       );
     },
     { picture: true },
   ],
-  [/^photo: no key/, ({ stateOf }) => (stateOf("Router") as Router).disk.last?.why === "no key", { picture: true }],
-  [/^Backoff A blocks: .*, (\d+) needed/, ({ settings }, needed) => settings.data === +needed, { picture: true }],
+  [/^Backoff A.*has \d+ of (\d+)/, ({ settings }, needed) => settings.data === +needed, { picture: true }],
 ];

@@ -10,20 +10,4 @@ export const claims: readonly Claim<GrpcTypes>[] = [
   [/has not been charged|nothing is charged/, (facts) => charges(facts) === 0],
   [/the same ID|makes a retry safe/, ({ rules }) => rules.number],
   [/Without an ID|no ID/, ({ rules }) => !rules.number],
-  [
-    /^answer (\d+): .*\| (charged|no charge)/,
-    ({ steps }, index, label) => {
-      const { before, states } = steps[+index]!;
-      return (
-        ((before["Server"] as Server).paid.join() !== (states["Server"] as Server).paid.join()) ===
-        (label === "charged")
-      );
-    },
-    { picture: true },
-  ],
-  [
-    /^told (\d+): paid/,
-    ({ steps }, index) => (steps[+index]!.stateOf("Client") as Client).calls.at(-1)!.told.at(-1) === "OK",
-    { picture: true },
-  ],
 ];

@@ -40,7 +40,7 @@ export const claims: readonly Claim<SpannerTypes>[] = [
     },
   ],
   [
-    /^order ([AB]\d+\.\S+): .*\| at (\d+)/,
+    /^stamp ([AB]\d+\.\S+): .*\| at (\d+)/,
     ({ steps, operations }, id, at) =>
       operations.some(({ process, input, output }) => process === id && (input === +at || output === +at)) ||
       steps.some(({ states }) =>

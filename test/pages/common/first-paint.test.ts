@@ -84,14 +84,14 @@ it("an early click reaches its node, and a button that is pressed while the scri
   const { page, release, start } = await openLab("raft");
   const { x, y } = (await centresOf(page, ".scene text")).find(({ text }) => text === "S2")!;
   await page.mouse.click(x, y);
-  await page.getByRole("button", { name: "Hint" }).hover();
+  await page.getByRole("button", { name: "Options" }).hover();
   await page.mouse.down();
   release();
   await page.locator("#page .stage").waitFor();
   await page.mouse.up();
   await start();
   await page.getByRole("button", { name: "Node S2, down" }).waitFor();
-  await page.getByRole("button", { name: "Show me" }).waitFor();
+  await page.getByRole("group", { name: "Options" }).waitFor();
 });
 
 it("every built-in guide comes with its first scene, unless that might give an answer away", () => {

@@ -71,8 +71,8 @@ async function crashTwo(page: Page, lab: Frame, there: number): Promise<void> {
 
 async function expectMoves(lab: Frame): Promise<void> {
   expect(await (await sidePanel(lab, "The run so far")).locator(".is-move").allTextContents()).toEqual([
-    "Crash A",
-    "Restart A",
+    "You: Crash A",
+    "You: Restart A",
   ]);
 }
 

@@ -44,7 +44,7 @@ test("notes in the group's folder are exported, imported, linked to and saved", 
   });
 
   await step("they round-trip through the export and import dialogs", async () => {
-    world.answer = choosing([], { path: "/downloads/1-lamp.annotations.jsonld" });
+    world.answer = choosing(["private notes too"], { path: "/downloads/1-lamp.annotations.jsonld" });
     await window.run("idsrg.exportAnnotations", { session: "own" });
     const path = editor.disk.paths.find((each) => each.endsWith(".jsonld")) ?? expect.fail(world.messages.join());
     for (const end of [".md", ".anchors.json"]) editor.disk.remove(`${folder}/${stem}${end}`);

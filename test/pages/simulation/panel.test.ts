@@ -3,10 +3,10 @@ import { expect, test } from "vitest";
 import { caption, eventually, node, stage, sidePanel, transport, showDiagram } from "../../e2e/panels";
 import { openLab, sizes } from "../lab-page";
 
-test("a wider panel has a larger picture and the same controls, with the rules in place of their button", async () => {
+test("a wider panel has a larger picture and the same controls, with the acts, and the rules in place of their button", async () => {
   const lab = await openLab("lab=paxos&scenario=one-president&moment=chosen", sizes.laptop);
   const controls = (): Promise<number> =>
-    lab.locator(":is(button, select, input):not(.handle, .side-panel *, .rules-toggle):visible").count();
+    lab.locator(":is(button, select, input):not(.handle, .side-panel *, .rules-toggle, .acts *):visible").count();
   const before = await controls();
   await lab.page().setViewportSize(sizes.wide);
   await eventually(async () => (await lab.locator("svg.scene").boundingBox())?.width).toBeGreaterThan(950);
@@ -25,8 +25,8 @@ test("in a turn, a click fails one of f4's disks, and the menu its rack, in a pi
   await lab.getByRole("menuitem", { name: /^Fail the rack/ }).press("Enter");
   const moves = (await sidePanel(lab, "The run so far")).locator(".is-move");
   expect(await moves.allTextContents()).toEqual([
-    expect.stringMatching(/^Fail the disk/),
-    expect.stringMatching(/^Fail the rack/),
+    expect.stringMatching(/^You: Fail the disk/),
+    expect.stringMatching(/^You: Fail the rack/),
   ]);
 });
 

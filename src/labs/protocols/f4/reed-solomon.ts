@@ -50,8 +50,14 @@ export function reedSolomonCode(data: number, parity: number): ReedSolomonCode {
 function linearCombination(coefficients: Uint8Array, rows: readonly Uint8Array[]): Uint8Array {
   const sum = new Uint8Array(rows[0]?.length ?? 0);
   rows.forEach((row, index) => {
-    for (let column = 0; column < sum.length; column++)
-      sum[column] = byteAt(sum, column) ^ gfMultiply(byteAt(coefficients, index), byteAt(row, column));
+    const coefficient = byteAt(coefficients, index);
+    if (coefficient === 0) return;
+    // A photo has thousands of bytes, and a reader's copy of this file may make only so many calls in one step.
+    const shift = byteAt(logarithm, coefficient);
+    for (let column = 0; column < sum.length; column++) {
+      const byte = row[column] as number;
+      if (byte !== 0) sum[column] = (sum[column] as number) ^ (power[shift + (logarithm[byte] as number)] as number);
+    }
   });
   return sum;
 }
@@ -100,7 +106,11 @@ export function reconstructBlock(
   );
 }
 
-export const xor = (a: Uint8Array, b: Uint8Array): Uint8Array => a.map((byte, index) => byte ^ byteAt(b, index));
+export function xor(a: Uint8Array, b: Uint8Array): Uint8Array {
+  const sum = new Uint8Array(a.length);
+  for (let index = 0; index < sum.length; index++) sum[index] = (a[index] as number) ^ (b[index] as number);
+  return sum;
+}
 
 // A fast encoder, which computes four parity blocks at once, at one table lookup per data byte.
 

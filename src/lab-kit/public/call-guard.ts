@@ -6,7 +6,9 @@ import { SourceError, type SourceFile, type SourcePosition } from "./source-erro
 export const compiledScriptName = "simulation.js";
 
 /** The limit on loop iterations, and on function calls, within one call from the engine. */
-const roundsMax = 1_000_000;
+const usualRoundsMax = 1_000_000;
+/** A picture may compute the pixels of photos. */
+export const pictureRoundsMax = 20_000_000;
 /** The time budget that slow calls share while the user waits. */
 const budgetMs = 2000;
 /** The duration above which a call counts as slow. */
@@ -29,7 +31,7 @@ export interface CallGuard {
   readonly catchesErrors: boolean;
   /** Protects data that the engine keeps from being changed in place. */
   freeze<T>(value: T): T;
-  run<T>(call: () => T): T;
+  run<T>(call: () => T, roundsMax?: number): T;
   /** Like `run`, for a function whose result the engine keeps. `name` identifies the function in errors. */
   make<T>(name: string, call: () => T): T;
   /** Records any exception and continues with the result of `otherwise`. */
@@ -37,9 +39,9 @@ export interface CallGuard {
 }
 
 /** Runs an author's function, and returns `fallback` if it throws. */
-export const callWithFallback = <T>(calls: CallGuard, call: () => T, fallback: T): T =>
+export const callWithFallback = <T>(calls: CallGuard, call: () => T, fallback: T, roundsMax?: number): T =>
   calls.attempt(
-    () => calls.run(call),
+    () => calls.run(call, roundsMax),
     () => fallback,
   );
 
@@ -48,6 +50,7 @@ export class UserCodeGuard implements CallGuard {
   readonly freeze = deepFreeze;
   readonly #beats: Int32Array;
   readonly #clock: () => number;
+  #roundsMax = usualRoundsMax;
   #rounds = 0;
   #calls = 0;
   #deadline = Infinity;
@@ -67,10 +70,11 @@ export class UserCodeGuard implements CallGuard {
   }
 
   /** Rethrows any exception as a `SourceError`. */
-  run<T>(call: () => T): T {
+  run<T>(call: () => T, roundsMax = usualRoundsMax): T {
     if (this.#timeout) throw this.#timeout;
     const start = this.#clock();
     this.#remainingMs = Math.min(budgetMs, this.#remainingMs + (start - this.#lastEnd) / 10);
+    this.#roundsMax = roundsMax;
     this.#rounds = 0;
     this.#calls = 0;
     this.#deadline = start + this.#remainingMs;
@@ -108,9 +112,9 @@ export class UserCodeGuard implements CallGuard {
 
   /** Counts a loop iteration. The compiler inserts a call into every loop (`lab-kit/compiler/counters.ts`). */
   readonly loop = (line: number): true => {
-    if (++this.#rounds > roundsMax)
+    if (++this.#rounds > this.#roundsMax)
       throw new Error(
-        `The loop on line ${line} does not end. It was stopped after ${roundsMax.toLocaleString("en")} iterations.`,
+        `The loop on line ${line} does not end. It was stopped after ${this.#roundsMax.toLocaleString("en")} iterations.`,
       );
     if (this.#rounds % 1024 === 0) this.#checkDeadline();
     return true;
@@ -121,9 +125,9 @@ export class UserCodeGuard implements CallGuard {
 
   /** Counts a function call. The compiler inserts a call into every function. */
   readonly call = (line: number): void => {
-    if (++this.#calls > roundsMax)
+    if (++this.#calls > this.#roundsMax)
       throw new Error(
-        `The function on line ${line} was stopped after ${roundsMax.toLocaleString("en")} calls. It may be recursing too much.`,
+        `The function on line ${line} was stopped after ${this.#roundsMax.toLocaleString("en")} calls. It may be recursing too much.`,
       );
     if (this.#calls % 1024 === 0) this.#checkDeadline();
   };

@@ -10,7 +10,6 @@ import {
   node,
   openFromDiscussion,
   pauseAtMove,
-  scenarioButton,
   scrubber,
   showDiagram,
   situation,
@@ -104,7 +103,7 @@ async function expectRun(lab: Frame, there: number): Promise<void> {
   await expectCursor(lab, there + 2);
   await situation(lab).waitFor();
   expect(await lab.getByRole("alert").count()).toBe(0);
-  expect(await scenarioButton(lab).textContent()).toBe("Your turn: Two presidents, no progress");
+  expect(await lab.locator(".player.turn").getAttribute("aria-label")).toContain("Two presidents, no progress");
   await expectMoves(lab);
   await transport(lab, "Back").click();
   await node(lab, "A", "down").waitFor();

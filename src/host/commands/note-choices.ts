@@ -4,7 +4,7 @@ import { noteSelections } from "../../reading/export/note-selections";
 import type { Note } from "../../reading/notes/note";
 import type { Public } from "../../reading/publishing/privacy";
 import type { SessionEntry } from "../library/catalogue";
-import { knownTextOf } from "../library/save-export";
+import { knownTextOf } from "../library/known-text";
 import { GatheredNotes } from "../notes/gathered-notes";
 import type { FeatureServices } from "./services";
 

@@ -2,17 +2,10 @@
 import * as vscode from "vscode";
 import { errorMessage } from "../../base/errors";
 import { joinList } from "../../base/text";
-import { goneFrom, type KnownText, textAround } from "../../reading/publishing/withheld-passages";
 import { exists } from "../platform/files";
 import { isInGroupFolder, type Outgoing, passGate, writeFile } from "../platform/group-gate";
 import type { SessionEntry } from "./catalogue";
 import { homeSetting } from "./note-folders";
-
-/** Returns what an export of a session's notes is checked against. A built-in guide has never had private text. */
-export const knownTextOf = ({ session, season, origin }: SessionEntry): KnownText => ({
-  ...textAround(session, season),
-  isGone: origin === "built-in" ? undefined : goneFrom(session),
-});
 
 export interface ExportFile {
   readonly uri: vscode.Uri;

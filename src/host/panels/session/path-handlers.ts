@@ -12,7 +12,8 @@ import type { pathCoreContract } from "../../../wire/path";
 import type { RpcHandlers } from "../../../wire/rpc";
 import type { SessionEntry } from "../../library/catalogue";
 import { offerToOpen, stylesheet } from "./export-files";
-import { knownTextOf, refuseIfPrivate, saveExport } from "../../library/save-export";
+import { knownTextOf } from "../../library/known-text";
+import { refuseIfPrivate, saveExport } from "../../library/save-export";
 import { stemOf } from "../../library/note-locations";
 import type { CoreServices } from "../../library/core";
 

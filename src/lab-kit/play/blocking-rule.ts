@@ -82,7 +82,7 @@ function decisiveState(turn: Turn, other: ReplayedTurn, rule: string, wonAt: num
 
 /**
  * Returns a rule without which the user's moves win, provided that they can no longer win with it: either the rules
- * make the goal impossible, or the run comes to a rest from which “Show me” cannot save it. Yields after each step.
+ * make the goal impossible, or the run settles in a state from which “Show me” cannot win. Yields after each step.
  */
 export function* findBlockingRule(turn: Turn): Generator<void, BlockingRule | undefined> {
   let end = rehearsalOf(rewind(turn, turn.length));

@@ -15,7 +15,8 @@ function publicMeeting(meeting: PlannedMeeting, saved?: PlannedMeeting, shown?: 
   const field = (name: "title" | "short" | "presenter" | "where"): string =>
     publicField(meeting[name], saved?.[name], shown?.[name]);
   const papers = meeting.papers.flatMap(({ id, title, link }) => {
-    const [was, open] = [saved, shown].map((each) => each?.papers.find((paper) => paper.id === id));
+    const was = saved?.papers.find((paper) => paper.id === id);
+    const open = shown?.papers.find((paper) => paper.id === id);
     if ((was && !open) || hasPrivateTag(title)) return [];
     return { title: publicField(title, was?.title, open?.title), link: publicField(link, was?.link, open?.link) };
   });
@@ -36,7 +37,8 @@ function publicMeeting(meeting: PlannedMeeting, saved?: PlannedMeeting, shown?: 
 export function publicPlan(plan: Plan, season: Season | undefined): Public<Pick<Plan, "meetings" | "daysOff">> {
   const [saved, shown] = season ? [season, publicSeason(season)].map((each) => readPlan(each, [plan.zone], 0)) : [];
   const meetings = plan.meetings.flatMap((meeting) => {
-    const [was, open] = [saved, shown].map((each) => each && findMeeting(each, meeting.key));
+    const was = saved && findMeeting(saved, meeting.key);
+    const open = shown && findMeeting(shown, meeting.key);
     return (was && !open) || hasPrivateTag(meeting.title) ? [] : publicMeeting(meeting, was, open);
   });
   const daysOff = plan.daysOff.filter((day) => !saved?.daysOff.includes(day) || shown?.daysOff.includes(day));

@@ -102,7 +102,7 @@ export function messageLooks(
   });
 }
 
-/** Returns the arrow of the message or call that an event receives, if its sender is in sight. */
+/** Returns the arrow of the message or call that an event receives, if its sender is drawn. */
 export function arrowInto(event: PlottedEvent, events: readonly PlottedEvent[]): BoardArrow | undefined {
   const { cause, received } = event;
   if (!cause || !received || !events.includes(cause)) return undefined;

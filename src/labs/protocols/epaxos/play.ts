@@ -213,7 +213,7 @@ function describeRecovery(view: EPaxosView): WinReport | undefined {
 const knows = (id: NodeId, name: string, { stateOf }: EPaxosView): boolean =>
   stateOf(id).log.some((entry) => entry.name === name);
 
-/** Returns whether one write is under way, and only its leader knows of it. */
+/** Returns whether one write is in progress, and only its leader knows of it. */
 function isWriteUnannounced(view: EPaxosView): boolean {
   const [task, other] = runningNodes(view).flatMap(([, { tasks }]) => tasks);
   return task !== undefined && !other && view.nodes.filter((id) => knows(id, task.name, view)).length === 1;

@@ -52,7 +52,7 @@ function linearCombination(coefficients: Uint8Array, rows: readonly Uint8Array[]
   rows.forEach((row, index) => {
     const coefficient = byteAt(coefficients, index);
     if (coefficient === 0) return;
-    // A photo has thousands of bytes, and a reader's copy of this file may make only so many calls in one step.
+    // The multiplication is inlined, because calls in a user's copy of this file are counted and limited.
     const shift = byteAt(logarithm, coefficient);
     for (let column = 0; column < sum.length; column++) {
       const byte = row[column] as number;

@@ -126,7 +126,8 @@ export function drawReplaced({ id, replaced }: Pick<CellMark, "id" | "replaced">
   if (!tag) return;
   const { place, size } = tag;
   const key = `${id} replaced`;
-  const [dx, dy] = [place.width / 2 - 3, place.height * 0.38];
+  const dx = place.width / 2 - 3;
+  const dy = place.height * 0.38;
   const strike = { paint: "failed", weight: 1.4 } as const;
   canvas.bodies.push(
     box(`${key} box`, place, 4, { paint: "hollow", tint, weight: m.stroke * 0.7 }),

@@ -16,8 +16,8 @@ import { projectRoot } from "../editor/paths";
 import { solve } from "./play/problems";
 import { scenarioRun } from "./scenario-run";
 
-export const transcriptFolder = join(projectRoot, "test/labs/transcripts");
-export const transcriptPath = ({ id }: Pick<Lab, "id">): string => join(transcriptFolder, `${id}.txt`);
+export const protocolsFolder = join(projectRoot, "test/labs/protocols");
+export const transcriptPath = ({ id }: Pick<Lab, "id">): string => join(protocolsFolder, id, "transcript.txt");
 
 /** After this many steps only the key steps and the last one are narrated. The trace hash covers the whole run. */
 const narratedSteps = 40;

@@ -9,7 +9,7 @@ export const ENGINE = "engine";
 const ENGINE_FILES = /^src\/(checker|histories|kernel|lab-kit|views)\/|^src\/labs\/protocols\/lab-kit\.ts$/;
 
 /** A file outside a simulation's folder that is named after it, such as its referee or its proposals' results. */
-const NAMED_FILE = /^(?:test\/labs\/[^/]+|src\/labs\/proposal-results)\/([^./]+)\./;
+const NAMED_FILE = /^(?:test\/labs\/(?:protocols|charts)|src\/labs\/proposal-results)\/([^./]+)[./]/;
 
 interface Folder {
   /** Relative to the project, with a trailing slash. */

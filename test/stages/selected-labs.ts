@@ -1,6 +1,6 @@
 // Reads `LABS`. This file does not load the simulations, so that the test configuration can import it.
-import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { readdirSync, readFileSync } from "node:fs";
+import { join } from "node:path";
 import { projectRoot } from "../editor/paths.ts";
 
 /** Undefined if every simulation is tested. */
@@ -9,8 +9,8 @@ export const selectedIds: readonly string[] | undefined = process.env["LABS"]?.m
 function isSelected(path: string, ids: readonly string[]): boolean {
   const source = readFileSync(join(projectRoot, path), "utf8");
   if (source.includes('/selection"')) return true;
-  const name = basename(path, ".test.ts");
-  if (existsSync(join(projectRoot, "src/labs/protocols", name))) return ids.includes(name);
+  const name = /^test\/labs\/protocols\/([^/]+)\//.exec(path)?.[1];
+  if (name !== undefined) return ids.includes(name);
   return !path.includes("/common/") && new RegExp(`["/](${ids.join("|")})["/.-]`).test(path + source);
 }
 

@@ -1,5 +1,5 @@
 // Compares Paxos variants with the Synod by message delays, votes and messages. The numbers come from simulation runs:
-// see test/labs/protocols/paxos-costs.test.ts.
+// see test/labs/protocols/paxos/costs.test.ts.
 import { circle, line, rect } from "../../views/draw/marks";
 import { dashed, guideLine, label, outline, solid, type StaticFigure, tile } from "./figure";
 

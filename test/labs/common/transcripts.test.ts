@@ -1,4 +1,4 @@
-// Compares each simulation with its generated transcript in ../transcripts/. After an intended change, run
+// Compares each simulation with the generated transcript in its folder. After an intended change, run
 // `LABS=paxos npm run transcripts` and review the diff. The assertions in this file hold whatever a transcript
 // says, so an update cannot record a violation with every rule on. `../searches` looks for those beyond `smallest`.
 import { readdirSync } from "node:fs";
@@ -22,7 +22,7 @@ import {
   counterexampleSection,
   scenarioSection,
   section,
-  transcriptFolder,
+  protocolsFolder,
   transcriptPath,
 } from "../transcript";
 import { testedLabs } from "../selection";
@@ -99,6 +99,7 @@ for (const lab of testedLabs)
     await expect(sections.join("\n")).toMatchFileSnapshot(transcriptPath(lab));
   });
 
-it("has no transcript without a simulation", () => {
-  expect(readdirSync(transcriptFolder).filter((name) => !labs.some(({ id }) => name === `${id}.txt`))).toEqual([]);
+it("has one folder of tests for each protocol", () => {
+  const folders = readdirSync(protocolsFolder).filter((name) => !name.includes("."));
+  expect(folders.toSorted()).toEqual(labs.map(({ id }) => id).toSorted());
 });

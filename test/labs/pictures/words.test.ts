@@ -50,5 +50,5 @@ function pictureSection(lab: Lab, id: string): string {
 
 it.each(testedRows(Object.entries(recorded)))("matches the picture transcript of %s", async (id, scenarios) => {
   const sections = scenarios.map((scenario) => pictureSection(findLab(id)!, scenario));
-  await expect(sections.join("\n")).toMatchFileSnapshot(`../picture-transcripts/${id}.txt`);
+  await expect(sections.join("\n")).toMatchFileSnapshot(`../protocols/${id}/pictures.txt`);
 });

@@ -1,0 +1,67 @@
+// The maps of Session 5 put each region on its own continent, and draw the calls that the run made.
+import { describe, expect, it } from "vitest";
+import { reachOf } from "../../../src/labs/charts/bandits/map-parts";
+import { computeMetrics } from "../../../src/labs/charts/bandits/measures";
+import { recordSpread } from "../../../src/labs/charts/bandits/race";
+import { regionMap, route } from "../../../src/labs/charts/bandits/region-map";
+import { parameters, regionIndex, type Settings, toExperiment } from "../../../src/labs/charts/bandits/settings";
+import { BanditSimulation } from "../../../src/labs/charts/bandits/simulation";
+import { cloudRegions } from "../../../src/lab-kit/regions";
+import { coastlines, LATITUDE_STRETCH } from "../../../src/views/chart/coastlines";
+import { openPicture } from "./drawn-picture";
+
+const numbersIn = (data: string) => (data.match(/-?[\d.]+/g) ?? []).map(Number);
+
+/** Every point of the coast, in degrees. */
+const coast = coastlines.split("z").flatMap((outline) => {
+  const steps = numbersIn(outline);
+  let x = 0;
+  let y = 0;
+  return Array.from({ length: steps.length / 2 }, (_, at) => {
+    x += steps[2 * at]!;
+    y += steps[2 * at + 1]!;
+    return { longitude: x / 2, latitude: -y / 2 / LATITUDE_STRETCH };
+  });
+});
+
+describe("the world map", () => {
+  it.each(["Mumbai", "Seoul", "Paris", "Virginia", "Sydney"])("has a coast near %s", (name) => {
+    const city = cloudRegions[regionIndex(name)]!;
+    const distances = coast.map((each) => Math.hypot(each.longitude - city.longitude, each.latitude - city.latitude));
+    expect(Math.min(...distances)).toBeLessThan(3);
+  });
+
+  const map = regionMap({ x: 0, y: 0, width: 600, height: 300 });
+  const piecesOf = (from: string, to: string) => {
+    const mark = route(map, regionIndex(from), regionIndex(to), {});
+    return mark.kind === "path" ? mark.d.split("M").length - 1 : 0;
+  };
+
+  it("sends a link from California to Tokyo over the Pacific, and one from Virginia to Paris straight across", () => {
+    expect(piecesOf("California", "Tokyo")).toBe(2);
+    expect(piecesOf("Virginia", "Paris")).toBe(1);
+  });
+});
+
+describe("the links on the map", () => {
+  const defaults = Object.fromEntries(Object.entries(parameters).map(([id, { initial }]) => [id, initial]));
+  const settings = { ...defaults, learning: 1 } as Settings;
+
+  it("add up to the shares that the chart measures", () => {
+    const experiment = toExperiment(settings);
+    const measured = computeMetrics(experiment, new BanditSimulation(experiment, 1).run());
+    const drawn = reachOf(recordSpread(settings, 1).links);
+    expect(drawn.local).toBeCloseTo(measured.local);
+    expect(drawn.crossing).toBeCloseTo(measured.crossing);
+  });
+
+  it("lead mostly to Canada at first, as the guide says", () => {
+    const canada = regionIndex("Canada");
+    const links = recordSpread(settings, 1).practice[0]!.links.filter(({ from, to }) => [from, to].includes(canada));
+    expect(links.reduce((total, { share }) => total + share, 0)).toBeGreaterThan(0.5);
+  });
+});
+
+it("says that local calls grow only if they do", () => {
+  expect(openPicture("bandits/practice", { strategy: "uniform" }).headline).toMatch(/fall from 5\s% of all calls to 4/);
+});

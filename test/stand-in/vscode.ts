@@ -104,7 +104,7 @@ export const workspace = withDefaults({
     inspect: (name: string) => ({ globalValue: world.settings[`${section}.${name}`] }),
     update: async (name: string, value: unknown) => {
       world.settings[`${section}.${name}`] = value;
-      events.configuration.fire({ affectsConfiguration: (asked) => section.startsWith(asked) });
+      events.configuration.fire({ affectsConfiguration: (asked) => `${section}.${name}.`.startsWith(`${asked}.`) });
     },
   }),
   createFileSystemWatcher: ({ base, pattern }: RelativePattern) => {

@@ -3,6 +3,7 @@ import * as vscode from "vscode";
 import type { Poster } from "../../site/posters";
 import { ignoring } from "../../wire/failures";
 import { readText } from "./files";
+import { readPageSettings } from "./page-settings";
 import { randomId } from "./random-id";
 import { type PageScript, type ReadingFont, renderWebviewDocument } from "./webview-html";
 
@@ -84,12 +85,6 @@ export const readPrerendered = (extensionUri: vscode.Uri, name: string): Promise
     ignoring("the page draws itself without a first paint"),
   );
 
-/** Returns the `idsrg.textSize` setting in pixels, or undefined if it is unset or not a size. */
-export function configuredTextSize(): number | undefined {
-  const size = vscode.workspace.getConfiguration("idsrg").get<unknown>("textSize");
-  return typeof size === "number" && size > 0 ? size : undefined;
-}
-
 /**
  * Returns the user's explicit Markdown preview font settings. Ignores VS Code's defaults, which suit code-like pages.
  */
@@ -100,7 +95,7 @@ function readingFont(): ReadingFont {
     return found?.workspaceFolderValue ?? found?.workspaceValue ?? found?.globalValue;
   };
   const family = explicitSetting("fontFamily");
-  const sizePx = configuredTextSize() ?? explicitSetting("fontSize");
+  const sizePx = readPageSettings().textSize || explicitSetting("fontSize");
   const lineHeight = explicitSetting("lineHeight");
   return {
     ...(typeof family === "string" ? { family } : {}),

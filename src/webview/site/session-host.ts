@@ -19,6 +19,7 @@ import {
 } from "../../wire/site-links";
 import { loadPrivacyFilter } from "../platform/load-privacy-filter";
 import { announce, announceFailure } from "../ui/status";
+import { defaultPageSettings } from "../../wire/settings";
 import { setTextSize } from "../ui/text-size";
 import { copyToClipboard, downloadFile, loadUserCode, openInNewTab } from "./browser";
 import { addNotes, type BrowserNotes, browserNotes } from "./browser-notes";
@@ -82,7 +83,15 @@ export function startSessionHost(data: SessionData): void {
       // The page must receive this answer before it can scroll anywhere.
       setTimeout(() => followUrl(isFreshVisit ? frontAnchor() : undefined));
       addEventListener("popstate", () => followUrl(undefined, followHistory));
-      return { session: data.path, id: data.id, place: null, ...shownNotes(), drafts: [], path: progress.path() };
+      return {
+        session: data.path,
+        id: data.id,
+        place: null,
+        ...shownNotes(),
+        drafts: [],
+        path: progress.path(),
+        settings: defaultPageSettings,
+      };
     },
     openLab: async (target) => {
       if (isExercise(target.lab) && !Object.hasOwn(data.code, target.lab))

@@ -14,6 +14,9 @@ export function onTextSizeClick(page: HTMLElement, onResize: (px: number) => voi
   });
 }
 
+export const hasTextSize = (px: number): boolean =>
+  getComputedStyle(document.documentElement).getPropertyValue("--reader-font-size") === `${px}px`;
+
 export function setTextSize(px: number): void {
   document.documentElement.style.setProperty("--reader-font-size", `${px}px`);
 }

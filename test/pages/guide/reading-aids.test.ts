@@ -1,6 +1,7 @@
 // Layout-dependent reading aids: the page bar, focus mode, hover cards and side notes.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { workspace } from "../../stand-in/vscode";
 import { expectVisibleFocus, keysTo } from "../../e2e/keys";
 import { eventually, unfoldDiscussion } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
@@ -170,6 +171,16 @@ test("the text can be enlarged, and its size is stored", async () => {
   expect.soft(await size()).toBeCloseTo((before * 15) / 14, 1);
   await editor.settled();
   expect.soft(editor.machine.settings["idsrg.textSize"]).toBe(15);
+});
+
+test("a changed setting reaches an open page without reloading it", async () => {
+  const { page, editor } = await openStory(NARROW);
+  const text = await page.locator(".body").elementHandle();
+  const size = () => text!.evaluate((body) => Number.parseFloat(getComputedStyle(body).fontSize));
+  const before = await size();
+  await workspace.getConfiguration("idsrg").update("textSize", 21);
+  await editor.settled();
+  expect(await size()).toBeCloseTo((before * 21) / 14, 1);
 });
 
 test("after scrolling, Tab moves to a stop in sight", async () => {

@@ -8,6 +8,8 @@ import { hasMet } from "../../../reading/schedule/meeting-day";
 import type { RenderedPicture } from "../../../reading/export/printable";
 import type { NoteBacklink } from "../../../wire/note-backlink";
 import { type Note, type CitablePaper, readerHostContract, readerPageContract } from "../../../wire/reader";
+import type { PageSettings } from "../../../wire/settings";
+import { readPageSettings } from "../../platform/page-settings";
 import type { UserLabCode } from "../../../wire/user-lab-code";
 import type { PaperTarget } from "../../../wire/paper-target";
 import type { RpcHandlers, RpcParams, RpcResult } from "../../../wire/rpc";
@@ -220,11 +222,10 @@ export class ReaderPanel {
     return this.#hasSimulation;
   }
 
-  /** Sets the font size, in pixels. */
-  resize(px: number): void {
+  sendSettings(settings: PageSettings): void {
     if (this.#content.kind !== "page" || !this.#link.listening) return this.reload();
     this.#content = { ...this.#content, isStale: true };
-    this.#link.notify("textSize", { px });
+    this.#link.notify("settings", settings);
   }
 
   #page(path: PathProgress): string {
@@ -353,6 +354,7 @@ export class ReaderPanel {
       this.#notes.drafts(this.#entry, drafts),
     ]);
     return {
+      settings: readPageSettings(),
       session: uri,
       id: session.id,
       notes,

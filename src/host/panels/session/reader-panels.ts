@@ -6,7 +6,7 @@ import type { PathProgress } from "../../../reading/path/progress";
 import { readerStateSchema } from "../../../wire/reader";
 import type { SessionEntry } from "../../library/catalogue";
 import { findReading, isGuideTo, otherReadingsOf, type SessionReading } from "../../library/papers/same-paper";
-import { configuredTextSize } from "../../platform/panel-resources";
+import { affectsPageSettings, readPageSettings } from "../../platform/page-settings";
 import { showMessageInPanel } from "../../platform/message-panel";
 import { viewTypes } from "../../platform/view-types";
 import { opensOnPages, type PendingNavigation, ReaderPanel, type ReaderPanelDependencies } from "./reader-panel";
@@ -74,15 +74,14 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
     ];
   }
 
-  /** A page can take a new text size as it is. Other fonts, and the default size, come with its HTML. */
+  /** The Markdown preview's font, which includes the default size, comes with a page's HTML. */
   #applySettings(event: vscode.ConfigurationChangeEvent): void {
-    const size = configuredTextSize();
-    const isSizeChanged = event.affectsConfiguration("idsrg.textSize");
-    const isSizeReset = isSizeChanged && size === undefined;
-    if (isSizeChanged && size !== undefined) {
-      for (const panel of this.#open) panel.resize(size);
-    } else if (isSizeReset || event.affectsConfiguration("markdown.preview")) {
+    const settings = readPageSettings();
+    const isSizeReset = event.affectsConfiguration("idsrg.textSize") && settings.textSize === 0;
+    if (isSizeReset || event.affectsConfiguration("markdown.preview")) {
       for (const panel of this.#open) panel.reload();
+    } else if (affectsPageSettings(event)) {
+      for (const panel of this.#open) panel.sendSettings(settings);
     }
   }
 

@@ -84,6 +84,7 @@ export const folderOrder: Readonly<Record<string, readonly string[]>> = {
     "chart",
     "figures",
     "stage",
+    "pane",
     "notes",
     "pdf",
     "guide",

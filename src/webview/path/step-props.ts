@@ -13,6 +13,7 @@ import type { ReadableStore } from "../platform/store";
 import type { Group } from "../../wire/meeting";
 import type { ReaderHost } from "../platform/connection";
 import type { Stills } from "../stage/showing";
+import type { Pane } from "../pane/pane";
 
 /** Both fields are absent for a reading that cannot be a PDF. */
 export interface PaperLoad {
@@ -35,6 +36,7 @@ export interface CitedStep {
 }
 
 export interface PathHost extends ReaderHost {
+  readonly pane: Pane;
   readonly papers: OpenPapers;
   /** Opens a paper at a place. */
   readonly showPaper: (request: PaperRequest) => void;

@@ -1,0 +1,57 @@
+// What a screen puts in the pane for the passage that is being read: a heading, a few words and a picture.
+import type { ComponentChildren, JSX } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { useStore } from "../platform/store";
+import { HandoverContext } from "../stage/handover";
+import { Button } from "../ui/button";
+import type { Pane } from "./pane";
+import { offerLabel, type Passage, showsRun } from "./state";
+
+interface BesideProps {
+  readonly pane: Pane;
+  readonly passage: Passage;
+  readonly heading?: ComponentChildren;
+  /** Controls at the end of the heading's row. */
+  readonly action?: ComponentChildren;
+  readonly words?: ComponentChildren;
+  /** The picture. */
+  readonly children?: ComponentChildren;
+}
+
+/** It is positioned against the window, so no ancestor within the screen may be a CSS container. */
+export function Beside({ pane, passage, heading, action, words, children }: BesideProps): JSX.Element | null {
+  const state = useStore(pane.store);
+  const root = useRef<HTMLElement>(null);
+  const current = useRef(passage.id);
+  // Reach the new passage before leaving the old one, so that the pane does not close in between.
+  useLayoutEffect(() => {
+    pane.reach(passage);
+    if (current.current === passage.id) return;
+    pane.leave(current.current);
+    current.current = passage.id;
+    root.current?.scrollTo(0, 0);
+  });
+  useLayoutEffect(() => () => pane.leave(current.current), []);
+  if (showsRun(state)) {
+    const label = offerLabel(state, passage);
+    return label === undefined ? null : (
+      <Button variant="primary" class="picture-offer" onClick={pane.follow}>
+        {label}
+      </Button>
+    );
+  }
+  return (
+    <section class="beside" aria-label="Beside the text" tabIndex={0} ref={root}>
+      {heading && (
+        <header class="beside-heading">
+          <h2>{heading}</h2>
+          {action}
+        </header>
+      )}
+      {words && <div class="beside-words">{words}</div>}
+      <div class="beside-picture">
+        <HandoverContext.Provider value={pane}>{children}</HandoverContext.Provider>
+      </div>
+    </section>
+  );
+}

@@ -1,0 +1,108 @@
+// The pane of a session's page: its state, and what the text, its picture and the reader's run tell each other.
+import { deepEqual } from "../../kernel/canonical";
+import type { Casts } from "../../reading/scenes/scene";
+import { type LabTarget, namesOnlyLab, type SavedLab } from "../../wire/run";
+import { createStore, type Store } from "../platform/store";
+import type { RulesInPlay } from "../player/rules-in-play";
+import type { Handover, HandoverPort } from "../stage/handover";
+import { type PaneEvent, type PaneState, type Passage, type Run, showsRun, update } from "./state";
+
+/** The protocol that the reader is running. */
+interface RunningProtocol {
+  readonly rules: RulesInPlay;
+  /** Switches a rule off or on. Returns false if the protocol has no such rule. */
+  readonly switchRule: (id: string) => boolean;
+}
+
+interface PaneSession {
+  readonly hasLab: (id: string) => boolean;
+  /** Returns the names that the text on screen gives to nodes and values. */
+  readonly casts: () => Casts;
+}
+
+const slot = <T>(): Store<T | undefined, T | undefined> =>
+  createStore<T | undefined, T | undefined>(undefined, (_, next) => next);
+
+export class Pane implements HandoverPort {
+  readonly store: Store<PaneState, PaneEvent>;
+  /** The passage that is being read. Undefined if the text has nothing for the pane. */
+  readonly passage = slot<Passage>();
+  readonly handover = slot<Handover>();
+  readonly protocol = slot<RunningProtocol>();
+  /** Counts the reader's requests to see something in the pane. */
+  readonly requests = createStore<number, void>(0, (count) => count + 1);
+  readonly #session: PaneSession;
+  #lastId = 0;
+
+  constructor(state: PaneState, session: PaneSession) {
+    this.store = createStore(state, update);
+    this.#session = session;
+  }
+
+  get showsRun(): boolean {
+    return showsRun(this.store.state);
+  }
+
+  reach(passage: Passage): void {
+    if (!deepEqual(passage, this.passage.state)) this.passage.dispatch(passage);
+  }
+
+  /** Reports that a passage has left the screen. */
+  leave(id: string): void {
+    if (this.passage.state?.id === id) this.passage.dispatch(undefined);
+    this.store.dispatch({ kind: "left", passage: id });
+  }
+
+  /** Shows the text's picture, and keeps the reader's run. */
+  readonly follow = (): void => this.#request({ kind: "followed" });
+
+  readonly pin = (): void => this.#request({ kind: "pinned" });
+
+  readonly offer = (handover: Handover): (() => void) => {
+    this.handover.dispatch(handover);
+    return () => void (this.handover.state === handover && this.handover.dispatch(undefined));
+  };
+
+  readonly takeControls = (): void => {
+    const target = this.handover.state?.target();
+    if (target) this.#request({ kind: "taken", run: this.#pictured(target) });
+  };
+
+  readonly touch = (target: LabTarget): void => this.#request({ kind: "touched", run: this.#pictured(target) });
+
+  /** Follows a command or a link. */
+  open(target: LabTarget): void {
+    if (!namesOnlyLab(target)) return this.openLink(target);
+    if (!this.showsRun && this.handover.state?.lab === target.lab) return this.takeControls();
+    this.#request({ kind: "named", run: this.#begin(target), isOfSession: this.#session.hasLab(target.lab) });
+  }
+
+  openLink(target: LabTarget): void {
+    this.#request({ kind: "linked", run: this.#begin(target) });
+  }
+
+  restore(saved: SavedLab): void {
+    this.store.dispatch({ kind: "restored", run: { ...this.#begin({ lab: saved.setup.lab }), saved } });
+  }
+
+  /** Switches a rule of the run on screen. Returns false if there is no such run. */
+  switchRule({ lab, id }: { readonly lab: string; readonly id: string }): boolean {
+    const protocol = this.protocol.state;
+    return protocol?.rules.lab === lab && protocol.switchRule(id);
+  }
+
+  #request(event: PaneEvent): void {
+    this.store.dispatch(event);
+    this.requests.dispatch();
+  }
+
+  /** The run does not continue the passage's picture, so it does not inherit its title. */
+  #begin(target: LabTarget): Run {
+    this.#lastId = Math.max(Date.now(), this.#lastId + 1);
+    return { id: this.#lastId, target, from: this.passage.state && { ...this.passage.state, title: undefined } };
+  }
+
+  #pictured(target: LabTarget): Run {
+    return { ...this.#begin({ ...target, casts: this.#session.casts() }), from: this.passage.state };
+  }
+}

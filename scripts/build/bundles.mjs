@@ -17,8 +17,7 @@ import { pageStylesOnlyPlugin, pdfLibrary, sharedPdfLibraryPlugin } from "./pdfj
 import { sessionPages, simulationTab } from "./session-pages.mjs";
 import { themesPlugin } from "./themes.mjs";
 
-const isWatching = process.argv.includes("--watch");
-const dev = isWatching || process.argv.includes("--dev");
+const dev = process.argv.includes("--watch") || process.argv.includes("--dev");
 
 /** The options of every bundle, unless it overrides them. */
 export const defaults = {
@@ -49,13 +48,19 @@ const script = {
 const hostInNode = { ...node, plugins: [lazyPlugin, descriptionsPlugin], supported: { "dynamic-import": false } };
 const hostInWeb = { ...page, format: "cjs", external: ["vscode"], plugins: [lazyInWebPlugin, descriptionsPlugin] };
 
-/** What the inlined workers were built from, for the licence notices. */
-export const workerMetafiles = [];
-
 /** Inlines a worker's bundle as a string, because a webview can only start a worker from a blob. */
 const bundled = {
   name: "bundled",
-  setup({ onResolve, onLoad }) {
+  setup({ onResolve, onLoad, onEnd }) {
+    // A worker's sources count as the bundle's own, for the licence notices and for deciding when to rebuild.
+    const workers = [];
+    onEnd(({ metafile }) => {
+      for (const { inputs, outputs } of workers.splice(0)) {
+        if (!metafile) continue;
+        Object.assign(metafile.inputs, inputs);
+        Object.assign(Object.values(metafile.outputs)[0].inputs, Object.values(outputs)[0].inputs);
+      }
+    });
     onResolve({ filter: /^bundled:/ }, ({ path, resolveDir }) => ({
       path: resolve(resolveDir, `${path.slice(8)}.ts`),
       namespace: "bundled",
@@ -71,7 +76,7 @@ const bundled = {
         write: false,
         sourcemap: dev && "inline",
       });
-      if (!isWatching) workerMetafiles.push(metafile);
+      workers.push(metafile);
       return {
         contents: script.text,
         loader: "text",

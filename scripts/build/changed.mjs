@@ -1,56 +1,78 @@
-// Records what each bundle in dist/ was built from, so that a quick build can skip the bundles that are up to date.
+// Records what each step of the build read and wrote, so that the next build can skip the steps that are up to date.
 // esbuild's own cache lasts only as long as its process, so it serves `--watch`, but not a script that builds once.
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
-import { basename, dirname, join } from "node:path";
-import { root } from "../project.mjs";
-import { hashOf } from "./cache.mjs";
+import { existsSync, readFileSync, rmSync, statSync } from "node:fs";
+import { hashOf, readJson, writeJson } from "./cache.mjs";
 
-const recordFile = join(root, "out/bundles.json");
+const hashes = new Map();
 
-const fileHashes = new Map();
+/** A missing file has a hash too, so that creating or deleting it is a change. */
 function hashOfFile(path) {
-  if (!fileHashes.has(path)) fileHashes.set(path, existsSync(path) ? hashOf(readFileSync(path)) : "");
-  return fileHashes.get(path);
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (!stats) return "";
+  const version = `${path} ${stats.ctimeMs} ${stats.size}`;
+  if (!hashes.has(version)) hashes.set(version, hashOf(readFileSync(path)));
+  return hashes.get(version);
 }
 
-const filesIn = (folder) => readdirSync(join(root, folder)).map((name) => join(root, folder, name));
+export const hashOfFiles = (paths) => hashOf(paths.map(hashOfFile).join());
 
-/** A change to the build itself may change any bundle, and so may a new version of a package. */
-const toolFiles = [
-  ...filesIn("scripts/build"),
-  // protocol-source.ts reads these, so esbuild does not list them as inputs.
-  join(root, "src/lab-kit/compiler/rule-code.ts"),
-  join(root, "src/lab-kit/compiler/tokens.ts"),
-  ...filesIn("media/examples/simulations").filter((path) => basename(path).startsWith("short-")),
-  join(root, "package-lock.json"),
-];
+/** Adds the files that an import of `path` would prefer, if they were created. */
+function withRivals(path) {
+  const [, folder] = /^(.*)\/index\.tsx?$/.exec(path) ?? [];
+  return [path, ...(path.endsWith(".ts") ? [`${path}x`] : []), ...(folder ? [`${folder}.ts`, `${folder}.tsx`] : [])];
+}
 
-const nameOf = ({ outfile, entryPoints }) => outfile ?? JSON.stringify(entryPoints);
-const keyOf = (options) => hashOf(JSON.stringify([options, toolFiles.map(hashOfFile)]));
+const isEditedSince = (time) => (path) => existsSync(path) && statSync(path).ctimeMs > time;
 
-const hashOfInputs = (inputs) => hashOf(inputs.map(hashOfFile).join());
+export class BuildRecords {
+  #file;
+  #records;
 
-/** Call this when dist/ is emptied. */
-export const forgetBundles = () => rmSync(recordFile, { force: true });
+  constructor(file) {
+    this.#file = file;
+    this.#records = readJson(file) ?? {};
+  }
 
-/** Calls `build` for each bundle, or with `onlyChanged` for those whose options or inputs differ from last time. */
-export async function buildBundles(bundles, build, onlyChanged) {
-  const records = existsSync(recordFile) ? JSON.parse(readFileSync(recordFile, "utf8")) : {};
-  const isCurrent = (options) => {
-    const record = records[nameOf(options)];
-    return record?.key === keyOf(options) && record.hash === hashOfInputs(record.inputs);
-  };
-  const rebuild = async (options) => {
-    delete records[nameOf(options)];
-    const metafile = await build(options);
-    const inputs = Object.keys(metafile.inputs).filter((path) => !path.includes("node_modules"));
-    records[nameOf(options)] = { key: keyOf(options), inputs, hash: hashOfInputs(inputs) };
-    return metafile;
-  };
-  try {
-    return await Promise.all(bundles.filter((options) => !(onlyChanged && isCurrent(options))).map(rebuild));
-  } finally {
-    mkdirSync(dirname(recordFile), { recursive: true });
-    writeFileSync(recordFile, JSON.stringify(records));
+  /**
+   * Runs, in parallel, the steps whose `key`, inputs or outputs have changed. A step's `run` resolves to the paths of
+   * its `inputs` and `outputs`, with any other data. Returns that result for every step, whether or not it ran.
+   */
+  async update(steps) {
+    // File times are finer than this clock.
+    const started = Date.now() + 1;
+    const stale = steps.filter((step) => !this.#isCurrent(step));
+    this.#remove(stale.map(({ name }) => name));
+    const results = await Promise.allSettled(stale.map(async ({ run }) => run()));
+    for (const [at, { name, key }] of stale.entries()) {
+      const { value } = results[at];
+      if (!value) continue;
+      const inputs = value.inputs.flatMap(withRivals);
+      // The step may have read such a file before the edit.
+      const hash = inputs.some(isEditedSince(started)) ? "" : hashOfFiles([...inputs, ...value.outputs]);
+      this.#records[name] = { ...value, inputs, key, hash };
+    }
+    if (stale.length > 0) writeJson(this.#file, this.#records);
+    const failure = results.find(({ status }) => status === "rejected");
+    if (failure) throw failure.reason;
+    return steps.map(({ name }) => this.#records[name]);
+  }
+
+  /** Deletes the outputs of every other step, such as the bundle of a simulation that no longer exists. */
+  keepOnly(names) {
+    this.#remove(Object.keys(this.#records).filter((name) => !names.includes(name)));
+    writeJson(this.#file, this.#records);
+  }
+
+  #isCurrent({ name, key }) {
+    const record = this.#records[name];
+    return record?.key === key && record.hash === hashOfFiles([...record.inputs, ...record.outputs]);
+  }
+
+  /** Spares an output that another step has too, as style sheets share their fonts. */
+  #remove(names) {
+    const outputs = names.flatMap((name) => this.#records[name]?.outputs ?? []);
+    for (const name of names) delete this.#records[name];
+    const kept = new Set(Object.values(this.#records).flatMap((record) => record.outputs));
+    for (const path of outputs) if (!kept.has(path)) rmSync(path, { force: true });
   }
 }

@@ -2,7 +2,7 @@
 // and stores its exports as plain data, which the product's bundles import in its place.
 import { writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
-import { dirname, join, resolve } from "node:path";
+import { dirname, join, relative, resolve } from "node:path";
 import { root } from "../project.mjs";
 import { charts } from "./simulations.mjs";
 
@@ -26,7 +26,7 @@ function writeDescriptions() {
 /** Writes `descriptionsFile`, so build it before any other bundle. */
 export const descriptionsBundle = {
   entryPoints: ["src/labs/descriptions.ts"],
-  outfile: script,
+  outfile: relative(root, script),
   platform: "node",
   format: "cjs",
   minify: false,
@@ -35,8 +35,10 @@ export const descriptionsBundle = {
     {
       name: "write the descriptions",
       setup: ({ onEnd }) =>
-        onEnd(({ errors }) => {
-          if (errors.length === 0) writeDescriptions();
+        onEnd(({ errors, metafile }) => {
+          if (errors.length > 0) return;
+          writeDescriptions();
+          metafile.outputs[relative(root, descriptionsFile)] = { inputs: {} };
         }),
     },
   ],

@@ -5,14 +5,13 @@ import { root } from "../project.mjs";
 
 const RULE = "=".repeat(80);
 
-/** Returns the folders of the packages that contributed code to the bundles in esbuild's metafiles. */
-function bundledPackages(metafiles) {
-  const folders = metafiles
-    .flatMap(({ outputs }) => Object.values(outputs))
+/** Returns the folders of the packages that contributed code to a bundle, given its metafile. */
+export function bundledPackages({ outputs }) {
+  const folders = Object.values(outputs)
     .flatMap(({ inputs }) => Object.entries(inputs))
     .filter(([, { bytesInOutput }]) => bytesInOutput > 0)
     .flatMap(([path]) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []);
-  return [...new Set(folders)].toSorted();
+  return [...new Set(folders)];
 }
 
 /** Reads a package's licence and notice files or, if it has none, the licence section of its README. */
@@ -33,8 +32,8 @@ function licenceText(folder) {
   return section;
 }
 
-export function writeNotices(metafiles) {
-  const sections = bundledPackages(metafiles).map((path) => {
+export function writeNotices(packages) {
+  const sections = [...new Set(packages)].toSorted().map((path) => {
     const folder = join(root, path);
     const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
     return `${RULE}\n${name} ${version} (${license})\n${RULE}\n\n${licenceText(folder)}\n`;

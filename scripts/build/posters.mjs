@@ -57,10 +57,10 @@ function recompressed(png) {
 
 /**
  * Call this once the simulations' bundles have been built. A poster is redrawn when its simulation's own bundle
- * changes, and with `redrawAll`, which also picks up changes to shared code.
+ * changes, and by a clean build, which also picks up changes to shared code.
  */
-export async function writePosters(redrawAll) {
-  if (redrawAll) rmSync(join(root, "out/posters/svg"), { recursive: true, force: true });
+export async function writePosters() {
+  rmSync(join(root, "dist/posters"), { recursive: true, force: true });
   const tools = ["posters.mjs", "draw-posters.ts", "draw-guide-posters.ts"].map((name) =>
     read(`scripts/build/${name}`),
   );

@@ -134,6 +134,8 @@ export async function buildSessionPages(options) {
     );
   return {
     inputs: Object.fromEntries([...loaded].map((id) => [pathOf(id), {}])),
-    outputs: Object.fromEntries(output.map((chunk) => [chunk.fileName, { inputs: inputsOf(chunk) }])),
+    outputs: Object.fromEntries(
+      output.map((chunk) => [`${options.outdir}/${chunk.fileName}`, { inputs: inputsOf(chunk) }]),
+    ),
   };
 }

@@ -51,7 +51,12 @@ function versionOfSource(): string {
     .filter((name) => !FRONT_ENDS.test(name))
     .map((name) => join("src", name));
   const hash = createHash("sha256");
-  for (const name of [...inputs.toSorted(), "package-lock.json", "test/stages/built-source.ts"])
+  for (const name of [
+    ...inputs.toSorted(),
+    "package-lock.json",
+    "node_modules/.package-lock.json",
+    "test/stages/built-source.ts",
+  ])
     hash.update(`${name} ${statSync(join(projectRoot, name)).ctimeMs}\n`);
   return hash.digest("hex").slice(0, 16);
 }

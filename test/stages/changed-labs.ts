@@ -44,7 +44,8 @@ export function changedLabs(paths: readonly string[]): readonly string[] {
   // The loop also visits the folders that it adds.
   for (const { path } of changed)
     for (const folder of folders) if (folder.imports.some((each) => each.startsWith(path))) changed.add(folder);
-  const names = new Set(paths.map((path) => NAMED_FILE.exec(path)?.[1]));
+  // A test file is no input to the sweeps.
+  const names = new Set(paths.filter((path) => !path.endsWith(".test.ts")).map((path) => NAMED_FILE.exec(path)?.[1]));
   const ids = folders.flatMap((folder) => folder.ids.filter((id) => changed.has(folder) || names.has(id)));
   return [...(paths.some((path) => ENGINE_FILES.test(path)) ? [ENGINE] : []), ...ids.toSorted()];
 }

@@ -19,10 +19,24 @@ export function commitCount(root: string): number | undefined {
   return count === undefined ? undefined : Number(count);
 }
 
+function changesSince(root: string, commit: string): readonly string[] | undefined {
+  const diff = (...args: readonly string[]) => git(root, "diff", "--name-only", commit, ...args);
+  const sources = diff("--no-renames", "--", ":!test");
+  // A test that has moved checks what it did before.
+  const tests = diff("--find-renames=30%", "--diff-filter=r", "--", "test") ?? [];
+  return sources && [...sources, ...tests, ...(git(root, "ls-files", "--others", "--exclude-standard") ?? [])];
+}
+
 /** Lists the files that have changed in the recent commits, or have yet to be committed. Undefined without Git. */
 export function recentPaths(root: string): readonly string[] | undefined {
   // `git log` would report that the oldest commit of a shallow clone added every file.
   const base = git(root, "rev-list", "--first-parent", `--max-count=${RECENT_COMMITS + 1}`, "HEAD")?.at(-1);
-  const changed = base === undefined ? undefined : git(root, "diff", "--name-only", "--no-renames", base, "--");
-  return changed && [...changed, ...(git(root, "ls-files", "--others", "--exclude-standard") ?? [])];
+  return base === undefined ? undefined : changesSince(root, base);
+}
+
+/** Lists the files in which the working tree differs from a commit, by default the last. */
+export function editedPaths(root: string, commit?: string): readonly string[] {
+  const paths = changesSince(root, commit ?? "HEAD");
+  if (paths === undefined && commit !== undefined) throw new Error(`Git finds no commit called “${commit}”.`);
+  return paths ?? [];
 }

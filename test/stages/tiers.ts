@@ -90,7 +90,7 @@ export function quickTier({ npm }: Machine): Plan {
       { name: "type check", command: script("typecheck") },
     ],
     [
-      { name: "build", command: node("scripts/build.mjs", "--test", "--no-posters") },
+      { name: "build", command: node("scripts/build.mjs", "--test", "--quick") },
       nodeStage("unit tests", process.execPath, "test/fence.test.ts", "test/unit/", SHORT_SEARCHES, ...excluded),
     ],
   ];
@@ -107,7 +107,7 @@ export function remainingTier(machine: Machine): Plan {
   const results = isLinux ? ["host", "web"] : ["host"];
   return [
     [
-      { name: "posters", command: node("scripts/build.mjs", "--only-posters"), needs: ["build"] },
+      { name: "posters", command: node("scripts/build.mjs"), needs: ["build"] },
       { name: "package", command: node("scripts/package.mjs"), needs: ["posters"] },
       browserStage("end to end", "e2e", machine),
       { name: "host suites", command: node("out/editor/run-host.mjs"), needs: ["editor", "posters"], results },
@@ -115,7 +115,8 @@ export function remainingTier(machine: Machine): Plan {
     ],
     [
       ...(isLinux ? [{ name: "editor", command: node("out/editor/install.mjs"), needs: ["build"] }] : []),
-      nodeStage("property tests", editorNode, "--maxWorkers=1", "test/property/"),
+      { name: "project lint", command: [...machine.npm, "run", "--silent", "lint:project"] },
+      { ...nodeStage("property tests", editorNode, "--maxWorkers=1", "test/property/"), needs: ["posters"] },
       { ...nodeStage("slow unit tests", editorNode, "--maxWorkers=1", ...SLOW_UNITS), needs: ["package"] },
       nodeStage("simulations", editorNode, "test/labs/", `--exclude=${SHORT_SEARCHES}`),
     ],

@@ -24,7 +24,7 @@ export const sheet = (page: Page, number: number) => page.locator(`.pdfViewer .p
 export const pageCount = (page: Page): Promise<number> => page.locator(".pdfViewer .page").count();
 /** Returns the current page's printed number. */
 export const shownPage = async (page: Page): Promise<string> =>
-  (await page.locator(".page-field").innerText()).replace("Page ", "");
+  (await page.locator(".page-field").innerText()).replace("p. ", "");
 export const line = (page: Page, text: string) => page.locator(".textLayer span", { hasText: text }).first();
 export const isStream = async (page: Page) => (await page.locator(".slices").count()) > 0;
 export const textIsRead = (page: Page) => page.locator(".read-paper[aria-busy=false]").waitFor();
@@ -37,14 +37,16 @@ export const isInView = (element: Locator): Promise<boolean> =>
     return box.top >= view.top && box.bottom <= view.bottom && box.left >= view.left && box.right <= view.right;
   });
 
-/** Chooses from the paper's menu, by keyboard. */
+/** Chooses from one of the paper's menus, by keyboard. */
 export async function useTool(page: Page, name: string): Promise<void> {
-  await page.getByRole("button", { name: "More tools" }).press("Enter");
+  const isView = /^(Zoom|Fit width|One column|(Whole|Dark|Light) pages)/.test(name);
+  await page.getByRole("button", { name: isView ? "Size and layout" : "More tools" }).press("Enter");
   await page.getByRole("menuitem", { name }).press("Enter");
+  if (name.startsWith("Zoom")) await page.keyboard.press("Escape");
 }
 
 export async function goToPage(page: Page, number: string): Promise<void> {
-  await useTool(page, "Go to page…");
+  await page.getByTitle("Go to page…").press("Enter");
   await page.getByRole("textbox", { name: "Page", exact: true }).fill(number);
   await page.keyboard.press("Enter");
 }

@@ -1,6 +1,8 @@
 // Find in an open paper: marks the matches, and steps through them.
+import { collapseWhitespace } from "../../base/text";
 import type { TextSpan } from "../../reading/notes/searchable-text";
 import { findText } from "../../reading/papers/find-text";
+import { selectedRange } from "../notes/page-text";
 import { paintHighlight } from "../platform/paint-highlight";
 import type { PaperNavigation } from "./paper-navigation";
 import type { PaperParts } from "./paper-parts";
@@ -8,10 +10,13 @@ import type { SearchState } from "./paper-state";
 
 /** Matches are marked on this many pages on either side of the current one. */
 const nearPages = 3;
+const queryLengthMax = 200;
 
 export class PaperFind {
   readonly #paper: PaperParts;
   readonly #navigation: PaperNavigation;
+  /** The offset of the selection from which the next search starts. */
+  #selectedAt: number | undefined;
 
   constructor(paper: PaperParts, navigation: PaperNavigation) {
     this.#paper = paper;
@@ -23,7 +28,17 @@ export class PaperFind {
     return search?.matches[search.current];
   }
 
-  /** Goes to the first match from the top of the current page on. An empty query clears the matches. */
+  /** Opens the field, with the selected words if there are a few. */
+  open(): void {
+    const { store, state } = this.#paper;
+    const range = selectedRange();
+    const span = range && state.content?.textLayers.exactSpan(range);
+    const words = span && span.end - span.start <= queryLengthMax && state.content?.passages.quote(span).exact;
+    this.#selectedAt = words ? span.start : undefined;
+    store.dispatch({ kind: "switched", data: { find: { query: collapseWhitespace(words || "") } } });
+  }
+
+  /** Goes to the first match from the selected words on, or else from the top of the page. An empty query clears the matches. */
   search(query: string): void {
     const { state, viewer } = this.#paper;
     const passages = state.content?.passages;
@@ -31,7 +46,8 @@ export class PaperFind {
     // Back returns to where the search began, however many matches it has visited.
     if (!state.search) this.#navigation.recordPosition();
     const matches = findText(passages, query);
-    const from = passages.paper.pages[viewer.view.page - 1] ?? 0;
+    const from = this.#selectedAt ?? passages.paper.pages[viewer.view.page - 1] ?? 0;
+    this.#selectedAt = undefined;
     const next = matches.findIndex(({ start }) => start >= from);
     this.#show({ matches, current: Math.max(next, 0) });
   }

@@ -83,7 +83,8 @@ export function navigateHistory<Position extends object>(
 export function onMouseNavigation(go: (direction: HistoryDirection) => void): void {
   const directionOf = ({ button }: MouseEvent): HistoryDirection | undefined =>
     button === 3 ? "back" : button === 4 ? "forward" : undefined;
-  for (const kind of ["pointerdown", "mouseup"] as const) {
+  // Cancelling `pointerdown` instead would suppress `mouseup`, on which the browser decides to navigate.
+  for (const kind of ["mousedown", "mouseup"] as const) {
     document.addEventListener(kind, (event) => {
       const direction = directionOf(event);
       if (direction === undefined) return;

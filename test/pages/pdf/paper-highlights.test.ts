@@ -58,7 +58,7 @@ test("on a Mac, passages are highlighted, adjusted, coloured and listed", async 
   await step("a highlight survives Find and zoom", async () => {
     await highlight(page, first);
     await eventually(() => highlighted(page)).toEqual([first]);
-    await useTool(page, "Find…");
+    await page.getByRole("button", { name: "Find", exact: true }).click();
     await page.getByRole("searchbox").fill("lamp");
     await eventually(() => painted(page, "find-current")).toEqual(["lamp"]);
     await eventually(() => highlighted(page)).toEqual([first]);

@@ -43,7 +43,8 @@ const reach = 5;
 
 /** Returns the edges of a line's column in pixels, and whether another column lies to its left. */
 function columnOf(line: PaperLine, lines: readonly PaperLine[], map: PageMap) {
-  const boxOf = (each: PaperLine): DOMRect => map.rectangle(each.page, { ...each, bottom: each.top - each.height });
+  const rectangleOf = map.converter(line.page);
+  const boxOf = (each: PaperLine): DOMRect => rectangleOf({ ...each, bottom: each.top - each.height });
   const own = boxOf(line);
   const near = lines
     .filter(({ page, top }) => page === line.page && Math.abs(top - line.top) < reach * line.height)

@@ -9,6 +9,8 @@ export const paperViewportSchema = z.object({
   page: z.int().check(z.gte(1)),
   left: z.number(),
   top: z.number(),
+  /** How far below the point the viewport starts, in pixels, if it starts in a note or between two columns. */
+  offset: z.optional(z.number()),
   /** "page-width", or a zoom factor, where 1 is the printed size. The limits are those of pdf.js. */
   scale: z.union([z.literal("page-width"), z.number().check(z.gte(0.1), z.lte(25))]),
 });

@@ -79,7 +79,7 @@ async function check(name: string, file: Buffer, pdf: PDFDocumentProxy): Promise
   for (let number = 1; geometry?.columnWidth !== undefined && number <= pdf.numPages; number++) {
     const page = await pdf.getPage(number);
     if (page.rotate !== 0) continue;
-    const ink = await readInk(page, canvasFactory.create(1, 1).canvas);
+    const { boxes: ink } = await readInk(page, canvasFactory.create(1, 1).canvas);
     const content = pageContent({ text, geometry, labels }, number, page.view, ink);
     const slices = slicePage(content);
     const { cut, lost } = checkInk(popplerInk(file, number), slices, content);

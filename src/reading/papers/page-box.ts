@@ -20,7 +20,7 @@ export const grow = ({ left, top, right, bottom }: PageBox, by: number): PageBox
 export const overlaps = (a: PageBox, b: PageBox): boolean =>
   a.left < b.right && b.left < a.right && a.top < b.bottom && b.top < a.bottom;
 
-export const union = (a: PageBox, b: PageBox): PageBox => ({
+const union = (a: PageBox, b: PageBox): PageBox => ({
   left: Math.min(a.left, b.left),
   top: Math.min(a.top, b.top),
   right: Math.max(a.right, b.right),

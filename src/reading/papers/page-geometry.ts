@@ -9,7 +9,7 @@ export interface PaperGeometry {
   /** The width of a page without its margins. */
   readonly width: number;
   /** The width of one column with its margins; undefined if the paper is set in one column. */
-  readonly columnWidth: number | undefined;
+  readonly columnWidth?: number | undefined;
   /** For each page, the centre line of its text, which runs between its columns. */
   readonly middles: readonly number[];
 }

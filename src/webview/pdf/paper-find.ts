@@ -33,7 +33,7 @@ export class PaperFind {
     const { store, state } = this.#paper;
     const range = selectedRange();
     const span = range && state.content?.textLayers.exactSpan(range);
-    const words = span && span.end - span.start <= queryLengthMax && state.content?.passages.quote(span).exact;
+    const words = span && span.end - span.start <= queryLengthMax && state.content?.passages.plainText(span);
     this.#selectedAt = words ? span.start : undefined;
     store.dispatch({ kind: "switched", data: { find: { query: collapseWhitespace(words || "") } } });
   }

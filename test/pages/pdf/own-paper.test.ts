@@ -13,7 +13,7 @@ test("a paper of the reader's own opens plainly in a narrow tab, and its details
   await step("Select All takes only the paper's text", async () => {
     await page.keyboard.press("ControlOrMeta+a");
     const selected = await page.evaluate(() => String(getSelection()));
-    expect([selected.includes("The keeper lights"), /Sections|Page 1/.test(selected)]).toEqual([true, false]);
+    expect([selected.includes("The keeper lights"), /Sections|p\. 1/.test(selected)]).toEqual([true, false]);
   });
 
   await step("it has no bar until its plan is asked for, and a note moves nothing", async () => {

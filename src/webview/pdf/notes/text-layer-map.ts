@@ -36,6 +36,12 @@ export class TextLayerMap implements PassageText {
     this.#ranges.clear();
   }
 
+  /** Returns the element of a text piece or, since empty pieces have none, of a neighbour. */
+  elementNear(page: number, piece: number): HTMLElement | undefined {
+    const { words = [] } = this.#renderedPages.get(page) ?? {};
+    return [words[piece], words[piece - 1], words[piece + 1]].find((word) => word?.isConnected);
+  }
+
   /** Finds an unedited quotation, looking first on the page that it cites. */
   locate(quote: Quote, page: number): TextSpan | undefined {
     const key = `${page} ${quote.start} ${quote.exact}`;

@@ -3,6 +3,7 @@ import { upperFirst } from "../../base/text";
 import { type HighlightColour, highlightColours } from "../../reading/notes/note";
 import type { Note } from "../../wire/reader";
 import { htmlElement } from "../platform/html-element";
+import { isTyping } from "../platform/shortcuts";
 import { lastLineOf, showPopover } from "../ui/popover";
 import { noteKindLabels } from "./note-kinds";
 import type { NoteLocation, Passage } from "./note-location";
@@ -97,8 +98,13 @@ export function installSelectionBar(
     update();
   });
   document.addEventListener("selectionchange", update);
-  document.addEventListener("keydown", ({ key }) => {
+  document.addEventListener("keydown", (event) => {
+    const { key, ctrlKey, metaKey, altKey } = event;
     if (key === "Escape") hide();
+    const colour = highlightColours[Number(key) - 1];
+    if (!colour || bar.hidden || ctrlKey || metaKey || altKey || isTyping(document.activeElement)) return;
+    event.preventDefault();
+    done(() => compose("highlight", colour))();
   });
   return update;
 }
@@ -112,8 +118,9 @@ interface ToolbarAction {
 function makeBar(all: readonly (ToolbarAction & Partial<Pick<Note, "kind" | "colour">>)[]): HTMLElement {
   const bar = htmlElement("div", { className: "selection-bar", role: "toolbar", ariaLabel: "Selection", hidden: true });
   const buttons = all.map(({ name, kind, colour, act }, index) => {
+    const key = colour && String(highlightColours.indexOf(colour) + 1);
     const look = colour
-      ? { className: `swatch colour-${colour}`, title: name }
+      ? { className: `swatch colour-${colour}`, ariaLabel: name, title: `${name} (${key})` }
       : { className: "quiet", textContent: name };
     const button = htmlElement("button", { type: "button", tabIndex: index === 0 ? 0 : -1, onclick: act, ...look });
     if (kind !== undefined) button.dataset["kind"] = kind;

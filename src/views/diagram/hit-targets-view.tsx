@@ -15,6 +15,7 @@ import {
   type Size,
 } from "../draw/geometry";
 import { routeShape } from "./board/arrows";
+import { areLevel } from "./board/rects";
 import { nodeRimWidth } from "./nodes";
 import type { Diagram } from "./diagram";
 
@@ -54,6 +55,8 @@ const areaOf = ({ width, height }: Size): number => width * height;
 
 const squareAround = (point: Point, radius: number): Rect => inflateRect({ ...point, width: 0, height: 0 }, radius);
 
+const inReadingOrder = (a: Rect, b: Rect): number => (areLevel(a, b) ? a.x - b.x : a.y - b.y);
+
 function handlesOf({ diagram, context: { presenter, highlights }, actions }: HandlesProps): readonly HandleSpec[] {
   return [
     ...diagram.dots.map((dot): HandleSpec => {
@@ -72,14 +75,16 @@ function handlesOf({ diagram, context: { presenter, highlights }, actions }: Han
         mark: (highlights?.packets.has(id) === true || (tint !== undefined && highlights?.tint === tint)) && "lit",
       };
     }),
-    ...diagram.nodes.map(({ node, anchor, up, note, corner }): HandleSpec => ({
-      thing: `node ${node}`,
-      subject: { kind: "node", node },
-      rect: inflateRect(anchor, nodeRimWidth + 2),
-      corner,
-      name: [`Node ${presenter.word(node)}`, up ? "up" : "down", up && note].filter(Boolean).join(", "),
-      mark: actions.isAnswer(node) ? "answer" : highlights?.nodes.has(node) === true && "lit",
-    })),
+    ...diagram.nodes
+      .toSorted((a, b) => inReadingOrder(a.anchor, b.anchor))
+      .map(({ node, anchor, up, note, corner }): HandleSpec => ({
+        thing: `node ${node}`,
+        subject: { kind: "node", node },
+        rect: inflateRect(anchor, nodeRimWidth + 2),
+        corner,
+        name: [`Node ${presenter.word(node)}`, up ? "up" : "down", up && note].filter(Boolean).join(", "),
+        mark: actions.isAnswer(node) ? "answer" : highlights?.nodes.has(node) === true && "lit",
+      })),
     ...diagram.targets.flatMap(({ rect, ...target }): readonly HandleSpec[] => {
       const subject = { kind: "target", target } as const;
       const isInert = !actions.hasActions(subject);

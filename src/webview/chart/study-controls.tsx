@@ -1,5 +1,6 @@
 // The settings of a study, each a native control: a choice, a switch, or a slider over round values.
 import type { ComponentChildren, JSX } from "preact";
+import { sum } from "../../base/numbers";
 import type { ParameterValue } from "../../kernel/model";
 import type { Parameter } from "../../lab-kit/lab";
 import { formatParameterValue } from "../../lab-kit/charts/measure-chart";
@@ -16,6 +17,16 @@ const sliderSteps = 60;
 const controlsMax = 2;
 
 const listedOptionsMax = 4;
+
+/** A line of the card under a chart holds about this many characters, of which each option's frame takes some. */
+const lineLength = 44;
+const optionFrameLength = 6;
+
+/** Returns whether the controls are a single choice, whose options fit side by side in a narrow pane. */
+export const fitOneLine = ([first, second]: readonly Parameter[]): boolean =>
+  first?.kind === "choice" &&
+  !second &&
+  sum(first.options.map(({ title }) => title.length + optionFrameLength)) <= lineLength;
 
 interface Arrangement {
   readonly below: readonly Parameter[];

@@ -48,7 +48,7 @@ export function DiagramPane(props: DiagramPaneProps): JSX.Element {
   const firstLayout = useContext(FirstLayoutContext);
   const [ref, pane] = useSize<HTMLDivElement>(firstLayout?.pane ?? { width: 0, height: 0 });
   const { size, scale } = useMemo(() => fitDiagramToPane(pane, firstLayout), [pane]);
-  const { stop, ...keys } = useDiagramKeyNavigation(ref);
+  const { stop, keys } = useDiagramKeyNavigation(ref);
   const focus = hovered?.kind === "node" ? hovered.node : undefined;
   const options = useMemo(() => ({ presenter, size, showsLegend, focus }), [presenter, size, showsLegend, focus]);
   // Laying out the diagram is the slowest part of the first paint, so it waits until the pane has been measured.

@@ -35,3 +35,6 @@ export function overlap(a: Rect, b: Rect): number {
   const width = Math.min(right(a), right(b)) - Math.max(left(a), left(b));
   return width <= 0 ? 0 : width * Math.max(Math.min(bottom(a), bottom(b)) - Math.max(top(a), top(b)), 0);
 }
+
+/** Returns whether one horizontal line crosses both rectangles. */
+export const areLevel = (a: Rect, b: Rect): boolean => top(a) < bottom(b) && top(b) < bottom(a);

@@ -29,7 +29,6 @@ const accountOf = ({ showing, presenter, cursor, hasEnded }: AccountProps): Acco
     })),
   cursor,
   mover: "With your repair",
-  upshot: undefined,
 });
 
 function Promises({ lab, presenter }: AccountProps): JSX.Element {

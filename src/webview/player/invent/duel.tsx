@@ -9,6 +9,7 @@ import { Button, IconButton } from "../../ui/button";
 import { ClipControls } from "../clip/clip-controls";
 import { ClipPicture } from "../clip/clip-picture";
 import { ClipPlayback, hasReached } from "../clip/clip-playback";
+import { Card } from "../frame/card";
 import { type PlayerCommand, useShortcuts } from "../state/keys";
 import { AttackColumn, AttackTail } from "./attack-account";
 import { InventTray, type TrayProps } from "./tray";
@@ -68,10 +69,10 @@ export function Duel(props: DuelProps): JSX.Element {
       <div class="pictures">
         <ClipPicture {...{ playback, presenter }} />
       </div>
-      <div class="words invent-words">
+      <Card>
         {!hasColumn && <AttackTail {...account} />}
         <InventTray {...props} {...{ hasEnded, skip }} />
-      </div>
+      </Card>
       <div class="controls" role="group" aria-label="Transport">
         <ClipControls {...{ playback, presenter }}>
           <span class={status.isPlaying || cursor === to ? "steps unwanted" : "steps"}>

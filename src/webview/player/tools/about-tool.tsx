@@ -55,7 +55,7 @@ export const AboutTool = ({ state: { lab, scenario }, setState, port }: ToolProp
 
 const shortcuts = [
   ["Space", "play or pause"],
-  ["← →", "previous or next step"],
+  ["← →", "previous or next step or, in the picture during your turn, the same as ↑ ↓"],
   ["Home, End", "start or end of the run"],
   ["P N", "previous or next key step"],
   ["E", "select the current step, to see which steps happened before it, after it or concurrently"],

@@ -9,7 +9,7 @@ import { measureText } from "../../../views/draw/text-metrics";
 import { applyVocabulary, type Presenter } from "../../../views/presenter";
 import { left } from "../../../views/diagram/board/rects";
 import type { Diagram } from "../../../views/diagram/diagram";
-import { findBerths } from "../../../views/diagram/live/button-berths";
+import { findLabelBerth } from "../../../views/diagram/live/berths";
 import { isFree, type Space } from "../../../views/diagram/live/free-space";
 import { timerShare } from "../../../views/diagram/nodes";
 import { disc, pill, type Shape, text } from "../../../views/diagram/shapes";
@@ -53,7 +53,7 @@ export function placeCountdowns(
     const name = applyVocabulary(timer.name, presenter);
     const width = TEXT_START + Math.ceil(measureText(name, { size: 12 })) + PADDING;
     const old = previous.find((one) => one.node === node && one.name === name)?.rect;
-    const rect = old && isFree(old, space, false) ? old : findBerths(figure ?? anchor, [width], diagram, space)[0];
+    const rect = old && isFree(old, space, false) ? old : findLabelBerth(figure ?? anchor, width, diagram, space);
     if (!rect) return [];
     space.taken.push(rect);
     return { ...timer, name, node, rect };

@@ -40,5 +40,5 @@ export function useAccount(state: TurnState, presenter: Presenter): Account {
     () => accountOf(isHeld ? rewind(turn, turn.length) : turn, presenter),
     [turn, isHeld, presenter],
   );
-  return { lines, cursor: turn.cursor, upshot: upshotOf(state, presenter), mover: turn.wasShown ? "Move" : undefined };
+  return { lines, cursor: turn.cursor, mover: turn.wasShown ? "Move" : undefined };
 }

@@ -1,0 +1,28 @@
+// The switch on a node's corner, which shows that the node can be crashed and restarted.
+import { nodeMoves } from "../../../lab-kit/play/offers";
+import type { Move } from "../../../lab-kit/public/contract";
+import type { Diagram } from "../../../views/diagram/diagram";
+import { findSwitchBerth } from "../../../views/diagram/live/berths";
+import type { Rect } from "../../../views/draw/geometry";
+import type { MoveSource } from "../clicks";
+
+export interface PowerSwitch {
+  readonly node: string;
+  readonly move: Move;
+  readonly rect: Rect;
+}
+
+/** Among more nodes than this, the switches would hide the picture. Pointing at a node still offers its crash. */
+const NODES_MAX = 8;
+
+export function placeSwitches(source: MoveSource, diagram: Diagram): readonly PowerSwitch[] {
+  if (diagram.nodes.length > NODES_MAX) return [];
+  const switches: PowerSwitch[] = [];
+  for (const drawn of diagram.nodes.filter(({ paused }) => !paused)) {
+    const move = nodeMoves(source, drawn.node).find(({ kind }) => kind === "crash" || kind === "restart");
+    const others = switches.map(({ rect }) => rect);
+    const rect = move && findSwitchBerth(drawn, diagram, others);
+    if (move && rect) switches.push({ node: drawn.node, move, rect });
+  }
+  return switches;
+}

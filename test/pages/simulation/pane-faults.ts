@@ -1,0 +1,45 @@
+// What a simulation must satisfy in a pane of any size. The function runs in the page, so it imports nothing.
+
+/** Lists clipped and covered controls, clipped words and scrollbars, and a picture with less than half of the pane. */
+export async function paneFaults(): Promise<readonly string[]> {
+  await document.fonts.ready;
+  for (let frame = 0; frame < 2; frame++) await new Promise(requestAnimationFrame);
+  const faults: string[] = [];
+  const all = (selector: string): readonly HTMLElement[] =>
+    [...document.querySelectorAll<HTMLElement>(selector)].filter(
+      (one) => one.checkVisibility({ visibilityProperty: true }) && !one.closest(".visually-hidden"),
+    );
+  const report = (one: Element, fault: string): void =>
+    void faults.push(`“${one.ariaLabel ?? one.textContent.slice(0, 40)}” (${one.className}) ${fault}`);
+
+  // A table of results may be longer than any pane.
+  for (const one of all("html, body, #page, #page :not(svg *, textarea, .study-lead, .study-lead *)")) {
+    const scrolls = one === document.documentElement || /auto|scroll/.test(getComputedStyle(one).overflow);
+    if (scrolls && (one.scrollHeight > one.clientHeight || one.scrollWidth > one.clientWidth))
+      report(one, `scrolls by ${one.scrollWidth - one.clientWidth}×${one.scrollHeight - one.clientHeight}`);
+  }
+
+  // The transparent handles over a picture overlap by design, and a slider lies under its marks.
+  const controls =
+    ":is(button, select, input):not(.handle, .message, .chart-targets *, .chart-slider *, .study-lead *)";
+  for (const one of all(`#page ${controls}`)) {
+    const { left, right, top, bottom, width, height } = one.getBoundingClientRect();
+    const own = one.closest("label, .timeline") ?? one;
+    const edges = [
+      [left + 2, top + height / 2],
+      [right - 2, top + height / 2],
+      [left + width / 2, top + 2],
+      [left + width / 2, bottom - 2],
+    ] as const;
+    if (edges.some(([x, y]) => !own.contains(document.elementFromPoint(x, y)))) report(one, "is clipped or covered");
+    if (one.matches("button") && (one.scrollWidth > one.clientWidth + 1 || one.scrollHeight > one.clientHeight + 2))
+      report(one, "is too small for its label");
+  }
+
+  const picture = all(".pictures, .study-stage")[0]!.getBoundingClientRect();
+  const cardTop = Math.min(...all(".words, .words > *, .study-text").map((one) => one.getBoundingClientRect().top));
+  if (cardTop < picture.bottom - 4) faults.push(`The card covers ${Math.round(picture.bottom - cardTop)} px`);
+  const { height } = all(".stage-pane")[0]?.getBoundingClientRect() ?? picture;
+  if (height < innerHeight / 2) faults.push(`The picture is only ${Math.round(height)} px high`);
+  return faults;
+}

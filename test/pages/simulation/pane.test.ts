@@ -1,0 +1,73 @@
+// Every protocol and chart fits the pane beside a text, at rest and in mid-run. One page shows them all.
+import { afterAll, beforeAll, describe, expect, test } from "vitest";
+import { groupFindings, withoutParts } from "../../../src/lab-kit/charts/study-parts";
+import { sharedBrowser } from "../../editor/browser";
+import { takePicture } from "../../editor/picture";
+import { sampleOf, testedLabs, testedStudies } from "../../labs/selection";
+import { wear } from "../../player/colours";
+import { type BareLab, openBareLab } from "../bare-lab";
+import { paneFaults } from "./pane-faults";
+
+let lab: BareLab;
+beforeAll(async () => {
+  lab = await openBareLab(await sharedBrowser(), {
+    target: { lab: "paxos" },
+    prepare: (page) => page.emulateMedia({ reducedMotion: "reduce" }),
+  });
+  await lab.page.locator(".player").waitFor();
+  await wear(lab.page, "Dark Modern");
+});
+afterAll(() => lab.close());
+
+/** Clicks the first match of each selector that has one. Playwright's own click would take most of the test's time. */
+const press = (...selectors: readonly string[]): Promise<void> =>
+  lab.page.evaluate(async (all) => {
+    for (const selector of all) {
+      document.querySelector<HTMLElement>(selector)?.click();
+      await new Promise((rendered) => setTimeout(rendered));
+    }
+  }, selectors);
+
+const steps = (count: number): readonly string[] => Array<string>(count).fill(".controls [aria-label=Step]");
+
+describe.each([
+  { width: 500, height: 600 },
+  { width: 400, height: 500 },
+])("at $width×$height", (size) => {
+  beforeAll(() => lab.page.setViewportSize(size));
+
+  async function check(id: string, moment: string): Promise<void> {
+    expect.soft((await lab.page.evaluate(paneFaults)).join("; "), `${size.width} ${id} ${moment}`).toBe("");
+    await takePicture(lab.page, `pane-${size.width}-${moment}-${id}`);
+  }
+
+  test.each(testedLabs.map((one) => [one.id, one] as const))("%s fits", async (id, { title, invention }) => {
+    const { page, call } = lab;
+    await call("show", { lab: id });
+    await page.locator(`.player[aria-label^=${JSON.stringify(`${title}:`)}] .stage`).waitFor();
+    await check(id, "rest");
+    const position = (): Promise<string | null> => page.locator(".player").getAttribute("data-step");
+    const before = await position();
+    await press(".turn-suggestion", ...steps(3));
+    expect(await position()).not.toBe(before);
+    await check(id, "running");
+    await press(".acts > :nth-child(2)");
+    await check(id, "goal");
+    if (!invention) return;
+    await press(".acts > :nth-child(3)");
+    await page.locator(".invent-tray").waitFor();
+    await check(id, "invent");
+  });
+
+  test.each(withoutParts(testedStudies).map((one) => [one.id, one] as const))("%s fits", async (id, study) => {
+    const { page, call } = lab;
+    const [first, ...others] = groupFindings(study).featured;
+    for (const finding of [first!, ...sampleOf(id, 4, others, size.width / 100)]) {
+      await call("show", { lab: id, scenario: finding.id });
+      const shown = page.locator(`.study[aria-label$=${JSON.stringify(`: ${finding.title}`)}]`);
+      await shown.locator(".chart-marks, .study-lead .exhibit").first().waitFor();
+      await press(".study-moves > .primary");
+      await check(id, finding === first ? "chart" : `chart-${finding.id}`);
+    }
+  });
+});

@@ -6,6 +6,7 @@ import { registerMcpServer } from "./activation/assistants";
 import { resumePlanner } from "./panels/planner/open-group-folder";
 import { lazy } from "./platform/lazy";
 import { LazyTree } from "./trees/lazy-tree";
+import type { SidebarNode } from "./trees/session-nodes";
 import { markdownLenses } from "./activation/markdown-lenses";
 import { viewTypes } from "./platform/view-types";
 import { registerVersionFileSystem } from "./notes/versions/version-scheme";
@@ -29,7 +30,6 @@ export function activate(context: vscode.ExtensionContext): ReaderApi {
     (servicesPromise ??= lazy
       .feature("create-services", () => import("./activation/create-services"))
       .then(({ createServices }) => createServices(context, notesView)));
-  const sessionsTree = new LazyTree("idsrg.sessions", async () => (await services()).sessionsTree);
   const notesTree = new LazyTree("idsrg.notes", async () => (await services()).notesTree);
   const notesView = vscode.window.createTreeView("idsrg.notes", {
     treeDataProvider: notesTree,
@@ -39,11 +39,10 @@ export function activate(context: vscode.ExtensionContext): ReaderApi {
   // The panel reads the file, so the document needs only its URI.
   const openCustomDocument = (uri: vscode.Uri): vscode.CustomDocument => ({ uri, dispose: () => {} });
   context.subscriptions.push(
-    sessionsTree,
     notesTree,
     notesView,
     vscode.window.registerTreeDataProvider("idsrg.noNotes", notesTree),
-    createSessionsView(sessionsTree),
+    createSessionsView(context, services),
     ...activatedBy("onWebviewPanel", manifest).map((viewType) =>
       vscode.window.registerWebviewPanelSerializer(viewType, {
         deserializeWebviewPanel: async (panel, state) =>
@@ -94,9 +93,15 @@ export function activate(context: vscode.ExtensionContext): ReaderApi {
   return { services };
 }
 
-function createSessionsView<Node>(treeDataProvider: vscode.TreeDataProvider<Node>): vscode.Disposable {
-  const view = vscode.window.createTreeView("idsrg.sessions", { treeDataProvider });
+function createSessionsView(context: vscode.ExtensionContext, services: ReaderApi["services"]): vscode.Disposable {
+  const treeDataProvider = new LazyTree("idsrg.sessions", async () => {
+    const { sessionsTree } = await services();
+    context.subscriptions.push(sessionsTree.selection.connect(view));
+    return sessionsTree;
+  });
+  const view: vscode.TreeView<SidebarNode> = vscode.window.createTreeView("idsrg.sessions", { treeDataProvider });
   return vscode.Disposable.from(
+    treeDataProvider,
     view,
     view.onDidChangeVisibility(({ visible }) => visible && greet()),
   );

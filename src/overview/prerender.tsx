@@ -32,7 +32,7 @@ export function prerenderBar(session: Session, progress: PathProgress): string {
     <div class={isOpen ? "path open" : "path"}>
       {isOpen && <div class="path-body" />}
       <PathBar forward={isOpen ? loadingForward : { ...onward, act: () => {} }}>
-        <div class="path-track">{!isOpen && <PartButtons {...{ path, progress }} step={undefined} />}</div>
+        {!isOpen && <PartButtons {...{ path, progress }} current="guide" />}
       </PathBar>
     </div>,
   );

@@ -64,8 +64,8 @@ export const pathCoreContract = {
 } as const satisfies RpcContract;
 
 export const pathEditorContract = {
-  /** Asks for a wider page: for a "picture" beside the text, a "paper", or a "paper and simulation". */
-  makeRoom: { params: z.object({ need: z.enum(["picture", "paper", "paper and simulation"]) }) },
+  /** Asks for a page that is wide enough for two columns. */
+  makeRoom: { params: z.object({}) },
 } as const satisfies RpcContract;
 
 /** The requests that the page handles. */

@@ -16,7 +16,7 @@ import { useSession } from "./fixture";
 import { clearWorkbench, eventually, openSidebar, row, simulationBeside, unfold } from "./panels";
 import { chooseForRow } from "./planner";
 import { standInRaft } from "./picture-paper";
-import { openOverview, openStep } from "./path-bar";
+import { openOverview, openPart, openRow, openSection } from "./path-bar";
 
 const session = useSession({ settings: UNATTENDED, viewport: { width: 1280, height: 720 } });
 
@@ -61,27 +61,26 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
   await dragCrash(reader);
 
   const raft = await standInRaft(await sharedBrowser());
-  await openStep(reader, /^The paper/);
+  await openPart(reader, "Paper");
   await reader.getByRole("button", { name: "Choose a PDF…" }).first().waitFor();
-  expect(await page.locator(".part.sidebar").isVisible(), "the sidebar stays until a PDF needs the room").toBe(true);
   const choose = (): Promise<void> => reader.getByRole("button", { name: "Choose a PDF…" }).first().click();
   if (inject("isDesktop")) await choose().then(() => choosePdf("raft.pdf", raft));
   else await uploadPdf(page, choose, "raft.pdf", raft);
   await reader.locator(".read-paper[aria-busy=false]").waitFor();
-  await page.locator(".part.sidebar").waitFor({ state: "hidden" });
-  await openStep(reader, /^The paper: §5\.2/);
+  await openSection(reader, "5.2");
   await reader.getByRole("switch", { name: "Rule: One vote per term" }).click();
   await reader.locator(".beside-player").getByText("One election, two leaders").first().waitFor();
+  expect(await page.locator(".part.sidebar").isVisible(), "the sidebar stays beside a PDF").toBe(true);
   await shot("paper-rule");
   await playActs(reader);
 
-  await openStep(reader, "Think it over: question 1");
+  await openRow(reader, "question 1");
   await reader.getByRole("textbox", { name: "My answer" }).fill("A majority is not enough.");
-  await reader.getByRole("button", { name: "Show the answer" }).click();
+  await reader.getByRole("button", { name: "Show our answer" }).click();
   await reader.getByText("Saved to your notes").waitFor();
   expect(readFileSync(join(home, "classics/1-raft.md"), "utf8")).toContain("A majority is not enough.");
   await page.locator(".statusbar-item", { hasText: "Saved in IDSRG Notes" }).waitFor();
-  await openStep(reader, /^Think it over: question 2/);
+  await openRow(reader, "question 2");
   await reader.getByRole("button", { name: "It works" }).click();
   await reader.getByRole("heading", { name: "Not quite: it breaks." }).waitFor();
   await shot("verdict");
@@ -149,16 +148,23 @@ async function resumePath(page: Page): Promise<void> {
   await (await webviewFrame(page, ".start-here")).getByRole("heading", { name: "Welcome back" }).click();
   await page.keyboard.press("ControlOrMeta+Enter");
   const reader = await webviewFrame(page, ".path.open .path-track");
-  await openStep(reader, "My brief");
+  await openPart(reader, "Notes");
   await openSidebar(page);
+  await row(page, /^Library/)
+    .locator(".monaco-tl-twistie")
+    .click();
   await unfold(row(page, /^Consensus/));
   const raft = row(page, /Raft.*in progress/);
   await raft.hover();
   await raft.getByRole("button", { name: "Read the Guide" }).click();
   await reader.locator("body:not(.on-path) .guide-stage").waitFor();
+  await raft.locator(".monaco-tl-twistie").click();
+  await eventually(() => row(page, /^Guide/).getAttribute("aria-selected"), "the tree shows the place").toBe("true");
   // The tree renders only the rows that fit, and the next steps need its last ones.
   await openSidebar(page);
-  await row(page, /^Consensus/).click();
+  await row(page, /^Library/)
+    .locator(".monaco-tl-twistie")
+    .click();
   await raft.waitFor({ state: "detached" });
 }
 

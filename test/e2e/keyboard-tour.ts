@@ -2,6 +2,7 @@
 import { lstatSync, readFileSync, renameSync, symlinkSync } from "node:fs";
 import type { Frame, Locator, Page } from "playwright-core";
 import { expect } from "vitest";
+import { openOverview, openPart } from "./path-bar";
 import { pick, runById, runCommand } from "../editor/drive";
 import { expectVisibleFocus, keyboardIn, keysTo } from "./keys";
 import { title } from "./own-session";
@@ -16,7 +17,6 @@ import {
   standing,
   type Standing,
   simulationBeside,
-  unfoldDiscussion,
 } from "./panels";
 
 export const addNoteButton = (reader: Frame): Locator =>
@@ -75,7 +75,9 @@ export async function writeNote(page: Page, reader: Frame, file: string): Promis
   await page.keyboard.press("Escape");
   await simulationBeside(reader).waitFor({ state: "detached" });
   await keyboardIn(reader);
-  await unfoldDiscussion(reader);
+  await reader.locator(".to-check").press("Enter");
+  await addNoteButton(reader).waitFor();
+  await reader.getByRole("button", { name: "point 1", exact: true }).focus();
   await keysTo(page, addNoteButton(reader));
   await expectVisibleFocus(addNoteButton(reader));
   await page.keyboard.press("Enter");
@@ -85,6 +87,7 @@ export async function writeNote(page: Page, reader: Frame, file: string): Promis
   const note = reader.getByRole("article", { name: "Your note" }).filter({ hasText: text });
   await keysTo(page, note.getByRole("button", { name: "Edit" }), "Tab", 1);
   await eventually(() => readFileSync(file, "utf8")).toContain(text);
+  await reader.locator(".to-guide").press("Enter");
 }
 
 /** The page scrolls by whole pixels, but a block can lie at a fraction of one. */
@@ -174,10 +177,11 @@ export async function annotateByKeys(page: Page, reader: Frame, file: string): P
 
 /** The palette takes the focus from the page, which must remember its point. */
 export async function startNoteByPalette(page: Page, reader: Frame): Promise<void> {
-  await unfoldDiscussion(reader);
+  await openPart(reader, "Discussion");
   await addNoteButton(reader).focus();
   await runCommand(page, "IDSRG: New Note");
   await keyboardIn(reader);
   await keysTo(page, noteField(reader), "Tab", 1);
   await page.keyboard.press("Escape");
+  await openOverview(reader);
 }

@@ -39,12 +39,16 @@ Nothing is ever crossed out, and barnacles cover the slipway.
 
 ${nights.slice(0, 12).join("\n\n").replaceAll("night", "day")}
 
+## More about the oil
+
+The harbourmaster stores it.
+
 ## Discussion
 
 ::: point l1.oil.1
 Who buys the oil?
 
-The harbourmaster does.
+The town does.
 :::
 `;
 

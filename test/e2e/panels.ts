@@ -1,6 +1,7 @@
 // Locators and actions for the sidebar and panels. They use accessible names where possible, so that a control without
 // one fails a test.
 import type { Frame, Locator, Page } from "playwright-core";
+import { openPoint } from "./path-bar";
 import { expect, vi } from "vitest";
 import { openContainer, runById, webviewFrame } from "../editor/drive";
 import { WAIT_MS } from "../editor/timeouts";
@@ -147,20 +148,11 @@ export async function openSession2(page: Page): Promise<Frame> {
   return readerFrame(page);
 }
 
-/** The link in Session 2 to the start of the second ballot in the two-presidents scenario. */
-export const toSecondBallot = (reader: Frame): Locator =>
-  reader.locator(".point a[data-lab=paxos][data-moment=second-ballot]").first();
-
-/** Opens the fold with a guide's discussion points, unless it is open. */
-export async function unfoldDiscussion(reader: Frame | Page): Promise<void> {
-  const closed = reader.locator("details:not([open]) > summary:has(> #section-discussion)");
-  if ((await closed.count()) > 0) await closed.press("Enter");
-}
-
-/** Follows a link in a guide's discussion, which opens the simulator. */
-export async function openFromDiscussion(reader: Frame | Page, link: Locator): Promise<void> {
-  await unfoldDiscussion(reader);
-  await link.click();
+/** Follows the link from a discussion point to the start of the second ballot in the two-presidents scenario. */
+export async function openSecondBallot(reader: Frame): Promise<void> {
+  const link = "a[data-lab=paxos][data-moment=second-ballot]";
+  await openPoint(reader, (await reader.locator(`.point:has(${link})`).first().getAttribute("id"))!);
+  await reader.locator(`.beside ${link}`).click();
 }
 
 export const stage = (lab: Frame): Locator => lab.getByRole("group", { name: "Nodes and messages" });

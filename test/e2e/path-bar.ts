@@ -1,27 +1,48 @@
-// Drives the bar at the bottom of a session, in any page or frame.
+// Moves between the parts of a session, in any page or frame.
 import type { Frame, Locator, Page } from "playwright-core";
 
-/** The name of the current part, with its count. */
-export const currentPart = (reader: Frame | Page): Locator => reader.locator(".path-track > [aria-current]");
+type Reader = Frame | Page;
 
-/** Opens the list of all steps, unless it is open already. */
-export async function stepList(reader: Frame | Page): Promise<Locator> {
-  if ((await currentPart(reader).getAttribute("aria-expanded")) !== "true") await currentPart(reader).click();
-  const list = reader.locator(".path-steps");
-  await list.waitFor();
-  return list;
-}
+const parts = { Guide: "guide", Paper: "read", Discussion: "check", Notes: "ready" } as const;
 
-/** Goes to the first step with this name, such as "The paper: §2.1", "question 1, done" or "My brief". */
-export async function openStep(reader: Frame | Page, name: string | RegExp): Promise<void> {
-  await (await stepList(reader)).getByRole("button", { name }).first().click();
-}
+export const currentPart = (reader: Reader): Locator => reader.locator(".path-track > [aria-current]");
+
+/** "Paper" also stands for an article or a chapter. */
+export const openPart = (reader: Reader, part: keyof typeof parts): Promise<void> =>
+  reader.locator(`#path .path-track > .to-${parts[part]}`).click();
 
 /** Returns to the first screen: the guide, or the head of a session that has none. */
-export const openOverview = (reader: Frame | Page): Promise<void> => openStep(reader, /^The (guide|session)$/);
+export const openOverview = (reader: Reader): Promise<void> => openPart(reader, "Guide");
 
-export async function countDoneSteps(reader: Frame | Page): Promise<number> {
-  const count = await (await stepList(reader)).getByRole("button", { name: /, done(\.|$)/ }).count();
-  await currentPart(reader).click();
-  return count;
+/** Selects a row of the discussion, such as "point 2", "question 1" or "question 1, done". */
+export async function openRow(reader: Reader, name: string): Promise<void> {
+  await openPart(reader, "Discussion");
+  await reader
+    .locator(".think-claim")
+    .getByRole("button", { name: new RegExp(`^${name}\\b`) })
+    .click();
+}
+
+/** Selects a point of the discussion by its id, and returns its row. */
+export async function openPoint(reader: Reader, id: string): Promise<Locator> {
+  await openPart(reader, "Discussion");
+  const row = reader.locator(`.think-point:has([data-slot-point="${id}"])`);
+  await row.locator(".think-claim > button").click();
+  return row;
+}
+
+/** Goes to a section of the PDF through its outline, given its number, such as "2.1", or words of its title. */
+export async function openSection(reader: Reader, section: string): Promise<void> {
+  await openPart(reader, "Paper");
+  await reader.locator(".read-paper[aria-busy=false]").waitFor();
+  const outline = reader.locator(".read-outline");
+  if (!(await outline.isVisible())) await reader.getByRole("button", { name: /^Outline/ }).click();
+  const name = /^[\d.]+$/.test(section) ? new RegExp(`^${section.replaceAll(".", "\\.")} `) : section;
+  await outline.getByRole("button", { name }).first().click();
+}
+
+export async function countDoneQuestions(reader: Reader): Promise<number> {
+  await openPart(reader, "Discussion");
+  await reader.locator(".think-question").first().waitFor();
+  return reader.getByRole("button", { name: /^question \d+, done/ }).count();
 }

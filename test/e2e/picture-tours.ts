@@ -9,7 +9,7 @@ import { Film } from "./film";
 import { act, labFrame, node, openSidebar, row, situation, transport, yourTurn } from "./panels";
 import { chooseForRow, pasteIntoFocus } from "./planner";
 import { standInPaper, standInRaft } from "./picture-paper";
-import { openOverview, openStep } from "./path-bar";
+import { openOverview, openPart, openSection } from "./path-bar";
 
 interface Setup {
   readonly page: Page;
@@ -63,10 +63,10 @@ async function* reading(setup: Setup): Stops {
   // The page may have been reloaded meanwhile.
   await (await webviewFrame(page, ".start-here")).getByRole("link", { name: /Raft/ }).first().click();
   const reader = await webviewFrame(page, ".guide-stage");
-  await openStep(reader, /^The paper/);
+  await openPart(reader, "Paper");
   await uploadPdf(page, () => press(reader, "Choose a PDF…"), "raft.pdf", raft);
   await reader.locator(".read-paper[aria-busy=false]").waitFor();
-  await openStep(reader, /^The paper: §5\.2/);
+  await openSection(reader, "5.2");
   await reader.getByRole("switch", { name: "Rule: One vote per term" }).waitFor();
   yield ["reader", page];
 }

@@ -12,7 +12,7 @@ import { eventually, openSidebar, row, simulationBeside, standing } from "./pane
 import { readingNoun } from "../../src/reading/session/reading-kind";
 import { writeFiles } from "../editor/session";
 import { assignedReadings, mockSeason } from "./mock-season";
-import { openOverview, openStep } from "./path-bar";
+import { openOverview, openPart, openSection } from "./path-bar";
 
 const sessions = [
   { number: 1, simulation: "Stochastic Parrots" },
@@ -127,10 +127,10 @@ describe.each([
       }
       const noun = readingNoun(reading.kind);
       const { title, number: section } = reading.plan!.find((step) => step.lab && step.title)!;
-      await openStep(reader, new RegExp(`^The ${noun}`));
+      await openPart(reader, "Paper");
       await reader.getByRole("button", { name: `Get the ${noun}` }).click();
       await reader.locator(".read-paper[aria-busy=false]").waitFor();
-      await openStep(reader, `The ${noun}: ${section === undefined ? title : `§${section}`}`);
+      await openSection(reader, section ?? title!);
 
       const heading = reader.locator(".textLayer span", { hasText: title! }).first();
       await heading.selectText();
@@ -152,7 +152,7 @@ describe.each([
       expect(await reader.locator(".read-other-paper").count(), "warnings of another paper").toBe(0);
       if (noun !== "article") return;
 
-      await openStep(reader, /^The article: .*RPC termination/);
+      await openSection(reader, "RPC termination");
       await reader.getByRole("switch", { name: "Rule: The first outcome is final" }).click();
       await reader.locator(".beside-player svg:has(text)").first().waitFor();
       await shot("article-switch");

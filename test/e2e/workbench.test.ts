@@ -7,6 +7,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import type { Locator } from "playwright-core";
 import { afterAll, beforeEach, expect, inject, test } from "vitest";
+import { openPoint } from "./path-bar";
 import { complaints, runAxe } from "../editor/axe";
 import { installVsix } from "../../scripts/launcher/server";
 import { pick, runById, setTheme, type Theme, THEMES, webviewFrame } from "../editor/drive";
@@ -39,7 +40,6 @@ import {
   openSidebar,
   readerFrame,
   row,
-  unfoldDiscussion,
 } from "./panels";
 import { coloursIn } from "./theme-colours";
 
@@ -296,7 +296,7 @@ test("drafts, progress and open panels survive an update and its reload", async 
   await chooseFromMenu(row(page, tour.sessionRowName), "Mark as Read", () => done.isVisible());
   const reader = await tour.openByName(page);
   const position = await tour.stepThroughRun(page);
-  await unfoldDiscussion(reader);
+  await openPoint(reader, "l1.oil.1");
   await tour.addNoteButton(reader).click();
   await tour.noteField(reader).fill("Half a thought");
   const { folder } = inject("editor");
@@ -314,8 +314,7 @@ test("drafts, progress and open panels survive an update and its reload", async 
   await installVsix(installTestEditor(), testProfile(dataOf(folder), join(folder, "extensions")), later);
   await session().reload(`"cursor":${position}`);
 
-  await webviewFrame(page, ".session-notes", { timeout: START_MS });
-  const again = await readerFrame(page, title);
+  const again = await webviewFrame(page, ".think-point", { timeout: START_MS });
   await eventually(() => tour.noteField(again).inputValue()).toBe("Half a thought");
   await expectCursor(await labFrame(page), position);
   await done.waitFor();

@@ -6,7 +6,7 @@ import type { Frame } from "playwright-core";
 import { expect } from "vitest";
 import { eventually } from "../e2e/panels";
 import { projectRoot } from "../editor/paths";
-import { countDoneSteps, openOverview, openStep } from "../e2e/path-bar";
+import { countDoneQuestions, openOverview, openPart, openRow } from "../e2e/path-bar";
 
 export const releasedFolder = join(projectRoot, "test/released/club");
 
@@ -18,12 +18,14 @@ export async function expectReleasedWork(reader: Frame, noteIds: readonly string
   const answer = reader.getByRole("textbox", { name: "My answer" });
   await eventually(() => answer.inputValue()).toBe("Half an ans");
   // Four of the nine ticks are on the stops that now make up the guide.
-  expect(await countDoneSteps(reader)).toBe(5);
+  expect(await countDoneQuestions(reader)).toBe(1);
   expect(await reader.locator(".path-track .to-guide").textContent()).toMatch(/, done$/);
-  await openStep(reader, "Think it over: question 1, done");
+  await openRow(reader, "question 1, done");
   await eventually(() => reader.getByRole("textbox", { name: "My answer" }).inputValue()).toBe(
     "So that one of them remembers.",
   );
+  await openPart(reader, "Paper");
+  await eventually(() => reader.locator(".plan-notes").getByRole("img", { name: "done" }).count()).toBe(3);
   await openOverview(reader);
   await reader.locator(".prediction .right", { hasText: /The time that was reported.*Right\./s }).waitFor();
   await reader.getByRole("button", { name: /^Show \d+ more/ }).click();

@@ -6,7 +6,6 @@ import { allSessions, isGroupSeason } from "../library/catalogue";
 import { registerSessionDiagnostics } from "../library/diagnostics";
 import { registerIdeaDiagnostics } from "../library/ideas";
 import type { ReaderPanelDependencies } from "../panels/session/reader-panel";
-import { RoomMaker } from "../panels/session/make-room";
 import { ReaderPanels } from "../panels/session/reader-panels";
 import { mayBeSession } from "../library/session-path";
 import { viewTypes } from "../platform/view-types";
@@ -14,13 +13,12 @@ import { SessionsTree } from "../trees/sessions-tree";
 import { createSessionStatusItem } from "../panels/session/status-bar";
 
 type Dependencies = Pick<Services, "context" | "notesTree" | "papers" | "serializers"> &
-  Omit<ReaderPanelDependencies, "openPaper" | "mentionsOf" | "room">;
+  Omit<ReaderPanelDependencies, "openPaper" | "mentionsOf">;
 
 export function registerSessions(services: Dependencies): Pick<Services, "sessions" | "sessionsTree"> {
   const { context, library, notes, papers } = services;
   const sessions = new ReaderPanels({
     ...services,
-    room: new RoomMaker(),
     openPaper: (target, origin) => papers.follow(target, origin),
     mentionsOf: async (entry) => {
       const season = allSessions(await library.catalogue()).filter(({ folder }) => folder === entry.folder);
@@ -31,7 +29,7 @@ export function registerSessions(services: Dependencies): Pick<Services, "sessio
     },
   });
   services.serializers.set(viewTypes.reader, sessions).set(viewTypes.paper, sessions);
-  const sessionsTree = new SessionsTree(library, services.paperProgress, notes);
+  const sessionsTree = new SessionsTree(services);
   context.subscriptions.push(
     sessions,
     sessionsTree,
@@ -42,6 +40,7 @@ export function registerSessions(services: Dependencies): Pick<Services, "sessio
       void vscode.commands.executeCommand("setContext", "idsrg.hasPapers", (await library.standalone()).length > 0);
     }),
     sessions.onDidChange(() => services.notesTree.follow(sessions.current)),
+    sessions.onDidChange(() => sessionsTree.selection.follow(sessions.current, sessions.currentPanel?.shownReading)),
     createSessionStatusItem(sessions),
     registerSessionDiagnostics(library),
     registerIdeaDiagnostics(library.ideas),

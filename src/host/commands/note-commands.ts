@@ -16,7 +16,14 @@ import {
 } from "../../reading/notes/notes-annotations";
 import { type Facet, facetCounts, facetsOf } from "../../reading/notes/notes-filter";
 import { withNumber } from "../../reading/session/session";
-import { treeNodeOf, pointIdOf, resolveOrPickReading, resolveOrPickSession, resolveSession } from "./command-subject";
+import {
+  treeNodeOf,
+  pointIdOf,
+  readingIdOf,
+  resolveOrPickReading,
+  resolveOrPickSession,
+  resolveSession,
+} from "./command-subject";
 import type { FeatureCommands } from "../platform/commands";
 import type { FeatureServices } from "./services";
 import { allSessions, type SessionEntry } from "../library/catalogue";
@@ -170,7 +177,9 @@ async function detachPaper(services: FeatureServices, subject: unknown): Promise
       vscode.l10n.t("No PDF is attached to the readings of this session."),
     );
   }
-  const reading = await pickReading(attached, vscode.l10n.t("Select a reading to detach its PDF"));
+  const reading =
+    attached.find(({ id }) => id === readingIdOf(subject)) ??
+    (await pickReading(attached, vscode.l10n.t("Select a reading to detach its PDF")));
   if (reading) await services.paperFiles.attach(entry, reading.id, undefined);
 }
 

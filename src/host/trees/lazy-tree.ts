@@ -26,6 +26,10 @@ export class LazyTree<Node> implements vscode.TreeDataProvider<Node>, vscode.Dis
     return (await this.#fetched()).getTreeItem(node);
   }
 
+  async getParent(node: Node): Promise<Node | undefined> {
+    return (await (await this.#fetched()).getParent?.(node)) ?? undefined;
+  }
+
   dispose(): void {
     this.#changed.dispose();
   }

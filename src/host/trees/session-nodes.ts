@@ -1,8 +1,9 @@
 // The structure of the Sessions view as plain data. Labels and icons are in session-rows.ts.
 import { memoize } from "../../base/maps";
 import { withoutParts } from "../../lab-kit/charts/study-parts";
-import type { LabDescription } from "../../labs/descriptions";
+import { type LabDescription, studyIds } from "../../labs/descriptions";
 import { type ListedPart, outlineSteps } from "../../reading/path/outline";
+import { partOf } from "../../reading/path/parts";
 import { isMeeting } from "../../reading/schedule/calendar";
 import type { Reading } from "../../reading/session/session";
 import {
@@ -29,10 +30,12 @@ export type SessionNode =
   | ({ readonly kind: "reading"; readonly reading: Reading } & InSession)
   | ({ readonly kind: "lab"; readonly lab: LabDescription } & InSession);
 
-export type SidebarAction = "startHere" | "openLibrary" | "readPdf" | "newSession" | "moveSeason";
+export type SidebarAction = "startHere" | "readPdf" | "newSession" | "moveSeason";
 
 export type SidebarNode =
   | SessionNode
+  | { readonly kind: "moreLabs"; readonly of: InSession; readonly labs: readonly LabDescription[] }
+  | { readonly kind: "library"; readonly topics: readonly LibraryTopic[] }
   | { readonly kind: "topic"; readonly topic: LibraryTopic }
   | { readonly kind: "papers" }
   /** `latest` is the unfinished session that was read last. The row is always there, so that the others hold still. */
@@ -51,11 +54,10 @@ export function rootNodes(catalogue: Catalogue, now: number, latest?: SessionEnt
   return [
     { kind: "action", command: "startHere" },
     { kind: "continue", latest },
-    { kind: "action", command: "openLibrary" },
     ...workspaceFirst(catalogue)
       .filter(({ origin, name }) => origin !== "pdf" && !isListedByTopic(origin, name))
       .map((season) => ({ kind: "season" as const, season, isHome: season === home })),
-    ...topicsOf(catalogue).map((topic) => ({ kind: "topic" as const, topic })),
+    { kind: "library", topics: topicsOf(catalogue) },
     { kind: "papers" },
     ...(home?.origin === "workspace" ? [] : [{ kind: "action", command: "newSession" } as const]),
   ];
@@ -76,19 +78,32 @@ export function paperNodes(recent: readonly SessionEntry[], count: number): read
 const hasParts = ({ origin, session }: SessionEntry): boolean =>
   origin !== "pdf" && (isMeeting(session) || Boolean(session.closing));
 
-const partsIn = memoize(({ session }: SessionEntry) => new Set(outlineSteps(session).map(({ part }) => part)));
+const partsIn = memoize(({ session }: SessionEntry) => new Set(outlineSteps(session).map(partOf)));
 
-/** Follows the order of a group's own page. Under a topic, the session's alternative papers have rows elsewhere. */
-function partNodes({ entry, paper }: InSession): readonly SessionNode[] {
+const labNodes = (labs: readonly LabDescription[], { entry, paper }: InSession): readonly SidebarNode[] =>
+  labs.map((lab) => ({ kind: "lab", lab, entry, paper }));
+
+/** Lists the session's first simulation and its protocols. The other charts are folded, if there are several. */
+function simulationNodes(of: InSession): readonly SidebarNode[] {
+  const all = withoutParts(of.entry.labs);
+  const labs = all.slice(1).filter(({ id }) => studyIds.includes(id));
+  const main = all.filter((lab) => !labs.includes(lab));
+  return labs.length > 1 ? [...labNodes(main, of), { kind: "moreLabs", of, labs }] : labNodes(all, of);
+}
+
+/** Repeats the session's bar, and then lists the rest. Under a topic, alternative papers have rows elsewhere. */
+function partNodes({ entry, paper }: InSession): readonly SidebarNode[] {
   const nodesFor = (...parts: readonly ListedPart[]): readonly SessionNode[] =>
     parts.filter((part) => partsIn(entry).has(part)).map((part) => ({ kind: "part", part, entry, paper }));
-  const readings = entry.session.readings.filter(
-    ({ id, role }) => !paper || role !== "choose-one" || id === paper.reading.id,
-  );
+  const readings = entry.session.readings
+    .filter(({ id, role }) => !paper || role !== "choose-one" || id === paper.reading.id)
+    .map((reading) => ({ kind: "reading" as const, reading, entry, paper }));
   return [
     ...nodesFor("guide"),
-    ...readings.map((reading) => ({ kind: "reading" as const, reading, entry, paper })),
-    ...nodesFor("discuss", "check", "ready"),
+    ...readings.filter(({ reading }) => reading.role !== "related"),
+    ...nodesFor("check", "ready"),
+    ...simulationNodes({ entry, paper }),
+    ...readings.filter(({ reading }) => reading.role === "related"),
   ];
 }
 
@@ -105,10 +120,11 @@ export function childrenOf(node: Exclude<SidebarNode, { kind: "papers" }>): read
     case "topic":
       return node.topic.papers.map((paper) => ({ kind: "session", entry: paper.entry, paper }));
     case "session":
-      return [
-        ...(hasParts(node.entry) ? partNodes(node) : []),
-        ...withoutParts(node.entry.labs).map((lab) => ({ ...node, kind: "lab" as const, lab })),
-      ];
+      return hasParts(node.entry) ? partNodes(node) : simulationNodes(node);
+    case "moreLabs":
+      return labNodes(node.labs, node.of);
+    case "library":
+      return node.topics.map((topic) => ({ kind: "topic", topic }));
     case "part":
     case "reading":
     case "continue":
@@ -137,6 +153,9 @@ export function nodeId(node: SidebarNode): string {
       return `${sessionId(node)}?readings/${node.reading.id}`;
     case "topic":
       return `topic:${node.topic.title}`;
+    case "moreLabs":
+      return `${sessionId(node.of)}?simulations`;
+    case "library":
     case "papers":
     case "continue":
     case "allPapers":

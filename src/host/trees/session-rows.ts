@@ -1,12 +1,15 @@
 // The labels and icons of the Sessions view.
 import * as vscode from "vscode";
+import { sum } from "../../base/numbers";
+import { upperFirst } from "../../base/text";
+import { composePage } from "../../reading/path/compose-page";
 import { labSummaries } from "../../labs/descriptions";
 import { formatPlainCitation } from "../../reading/page/citation";
-import { type ListedPart, stepsOfPart, stepsOfReading } from "../../reading/path/outline";
+import { type ListedPart, outlineOf, stepsOfPart, stepsOfReading } from "../../reading/path/outline";
 import { type ReadingStatus, summariseSteps } from "../../reading/path/parts";
-import { readingNoun } from "../../reading/session/reading-kind";
-import { partTitle } from "../../reading/path/path";
-import type { PathProgress } from "../../reading/path/progress";
+import { isText, readingNoun } from "../../reading/session/reading-kind";
+import { formatMinutes, partTitle, pointsOf } from "../../reading/path/path";
+import { isDone, type PathProgress } from "../../reading/path/progress";
 import { meetingTimeLabels } from "../../reading/schedule/meeting";
 import { formatMeetingDay, hasMet } from "../../reading/schedule/meeting-day";
 import { isInGuide } from "../../reading/path/steps";
@@ -16,7 +19,6 @@ import { isOption, readingStatus, withOptionChosen } from "../library/reading-st
 import { authorAndYear, tabTitle } from "../library/session-names";
 import type { LibraryTopic, TopicPaper } from "../library/topics";
 import type { SidebarAction, SidebarNode } from "./session-nodes";
-import { isText } from "../../reading/session/reading-kind";
 
 interface Row {
   readonly label: string;
@@ -29,14 +31,24 @@ interface Row {
   readonly context?: string;
 }
 
+/** What the rows below a session need from the reader's files. */
+export interface SessionFacts {
+  readonly noteCount: number;
+  /** The ids of the readings that have a PDF attached. */
+  readonly attached: readonly string[];
+}
+
 export interface RowContext {
+  readonly factsOf: (entry: SessionEntry) => SessionFacts | undefined;
+  readonly hasScrolledGuide: (entry: SessionEntry) => boolean;
   readonly pathIn: (entry: SessionEntry) => PathProgress;
   readonly isSharing: (season: SeasonEntry) => boolean;
   /** How many of the reader's notes on a season are in the group's folder. */
   readonly notesInGroup: (season: SeasonEntry) => number;
 }
 
-export function rowOf(node: SidebarNode, { pathIn, isSharing, notesInGroup }: RowContext): Row {
+export function rowOf(node: SidebarNode, context: RowContext): Row {
+  const { pathIn, isSharing, notesInGroup } = context;
   switch (node.kind) {
     case "season":
       return seasonRow(node.season);
@@ -49,13 +61,18 @@ export function rowOf(node: SidebarNode, { pathIn, isSharing, notesInGroup }: Ro
         description: node.latest ? tabTitle(node.latest) : vscode.l10n.t("choose a session"),
       };
     case "reading":
-      return readingRow(node.reading, node.entry, pathIn(node.entry));
+      return readingRow(node.reading, node.entry, context);
     case "part":
       return partRow(
         node.part,
         node.entry,
         withOptionChosen(node.entry.session, pathIn(node.entry), node.paper?.reading.id),
+        context,
       );
+    case "library":
+      return { label: vscode.l10n.t("Library"), description: vscode.l10n.t("{0} topics", node.topics.length) };
+    case "moreLabs":
+      return { label: vscode.l10n.t("More simulations"), icon: new vscode.ThemeIcon("ellipsis") };
     case "topic":
       return topicRow(node.topic, pathIn);
     case "allPapers":
@@ -74,7 +91,7 @@ export function rowOf(node: SidebarNode, { pathIn, isSharing, notesInGroup }: Ro
       return {
         label: node.lab.title,
         icon: new vscode.ThemeIcon("play"),
-        description: vscode.l10n.t("simulation"),
+        spoken: [node.lab.title, vscode.l10n.t("simulation")],
         tooltip: labSummaries[node.lab.id]?.summary,
         context: "lab",
       };
@@ -87,8 +104,6 @@ function actionRow(action: SidebarAction): Row {
   switch (action) {
     case "startHere":
       return { label: vscode.l10n.t("Start here"), icon: new vscode.ThemeIcon("home") };
-    case "openLibrary":
-      return { label: vscode.l10n.t("Library"), icon: new vscode.ThemeIcon("library") };
     case "readPdf":
       return { label: vscode.l10n.t("Open a PDF…"), icon: new vscode.ThemeIcon("add") };
     case "newSession":
@@ -163,30 +178,52 @@ function sessionRow(entry: SessionEntry, path: PathProgress, paper: TopicPaper |
   };
 }
 
-function partRow(part: ListedPart, { session }: SessionEntry, path: PathProgress): Row {
-  if (part === "discuss")
-    return { label: vscode.l10n.t("Discussion"), icon: new vscode.ThemeIcon("comment-discussion") };
-  const label = partTitle(part);
-  if (part === "ready") return { label, icon: new vscode.ThemeIcon("note") };
-  const { status: ofSteps = "new" } = summariseSteps(stepsOfPart(session, path, part), path) ?? {};
-  // The guide is ticked only at its end.
-  const status = ofSteps === "new" && part === "guide" && isInGuide(path.at) ? "started" : ofSteps;
-  return { label, icon: statusIcon(status), spoken: [label, statusLabel(status)] };
+/** A part's icon never changes. Its description gives the progress, and the selection shows the reader's place. */
+function partRow(part: ListedPart, entry: SessionEntry, path: PathProgress, context: RowContext): Row {
+  const row = (icon: string, description: string | undefined): Row => ({
+    label: partTitle(part),
+    icon: new vscode.ThemeIcon(icon),
+    description,
+  });
+  switch (part) {
+    case "guide": {
+      const steps = stepsOfPart(entry.session, path, part);
+      if (steps.every((step) => isDone(step, path))) return row("book", vscode.l10n.t("read"));
+      const isBegun = isInGuide(path.at) || context.hasScrolledGuide(entry) || steps.some((step) => isDone(step, path));
+      return row("book", isBegun ? statusLabel("started") : formatMinutes(sum(steps.map(({ minutes }) => minutes))));
+    }
+    case "check": {
+      const { length } = pointsOf(composePage(outlineOf(entry.session), path));
+      const points = length === 1 ? vscode.l10n.t("1 point") : vscode.l10n.t("{0} points", length);
+      return row("comment-discussion", length > 0 ? points : undefined);
+    }
+    case "ready": {
+      const count = context.factsOf(entry)?.noteCount;
+      return row("note", count ? vscode.l10n.t("{0} written", count) : undefined);
+    }
+  }
 }
 
 /** A related reading has no steps, and so no progress. Unless it is a paper, it opens in the browser. */
-function readingRow(reading: Reading, { session }: SessionEntry, path: PathProgress): Row {
-  const { id, kind, role, title: label, why } = reading;
-  const steps = stepsOfReading(session, withOptionChosen(session, path, id), id);
-  const status = summariseSteps(steps, path)?.status;
-  const description = role === "related" ? vscode.l10n.t("related {0}", readingNoun(kind, label)) : undefined;
+function readingRow(reading: Reading, entry: SessionEntry, { pathIn, factsOf }: RowContext): Row {
+  const { id, kind, role, title, why } = reading;
   return {
-    label,
-    icon: status ? statusIcon(status) : new vscode.ThemeIcon(isText(kind) ? "file" : "link-external"),
-    description,
+    label: role === "related" ? vscode.l10n.t("Related") : upperFirst(readingNoun(kind, title)),
+    icon: new vscode.ThemeIcon(isText(kind) ? "file" : "link-external"),
+    description: [readingProgress(id, entry, pathIn(entry)), title].filter(Boolean).join(" · "),
     tooltip: paragraphs([formatPlainCitation(reading), why]),
-    spoken: [label, description, status && statusLabel(status)],
+    context: factsOf(entry)?.attached.includes(id) ? "reading.attached" : isText(kind) ? "reading" : "",
   };
+}
+
+/** Merely opening a reading does not begin it. */
+function readingProgress(reading: string, { session }: SessionEntry, path: PathProgress): string | undefined {
+  const steps = stepsOfReading(session, withOptionChosen(session, path, reading), reading);
+  const summary = summariseSteps(steps, path);
+  if (!steps.some((step) => isDone(step, path))) return undefined;
+  if (summary?.status === "done") return vscode.l10n.t("read");
+  const place = steps.find((step) => step === summary?.step);
+  return place?.part === "read" && place.number ? vscode.l10n.t("at §{0}", place.number) : statusLabel("started");
 }
 
 const statusLabel = (status: ReadingStatus): string | undefined =>
@@ -195,6 +232,9 @@ const statusLabel = (status: ReadingStatus): string | undefined =>
 const statusIcon = (status: ReadingStatus): vscode.ThemeIcon =>
   status === "new"
     ? new vscode.ThemeIcon("circle-large-outline")
-    : new vscode.ThemeIcon(status === "done" ? "check" : "color-mode", new vscode.ThemeColor("textLink.foreground"));
+    : new vscode.ThemeIcon(
+        status === "done" ? "pass-filled" : "color-mode",
+        new vscode.ThemeColor("textLink.foreground"),
+      );
 
 const paragraphs = (texts: readonly (string | undefined)[]): string => texts.filter(Boolean).join("\n\n");

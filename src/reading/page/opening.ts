@@ -75,9 +75,9 @@ export interface Shelf {
 const statusLabels = { new: "", started: "In progress", done: "✓ Read" } as const;
 
 function renderCard({ title, href, picture, line, status = "new" }: ShelfCard): string {
-  const tag = status === "new" ? "" : `<span class="shelf-status">${statusLabels[status]}</span>`;
+  const tag = status === "new" ? "" : ` <span class="shelf-status">${statusLabels[status]}</span>`;
   return `<li><div class="shelf-picture" aria-hidden="true">${picture}</div>
-<a${htmlAttributes({ href })}>${escapeProse(title)}</a>${tag}<p class="path-meta">${escapeProse(line)}</p></li>`;
+<p><a${htmlAttributes({ href })}>${escapeProse(title)}</a>${tag}</p><p class="path-meta">${escapeProse(line)}</p></li>`;
 }
 
 export function renderShelf({ title, question, answer, cards }: Shelf): string {

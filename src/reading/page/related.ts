@@ -1,16 +1,15 @@
 // Lists a session's further papers, talks and podcasts in one line. A paper opens in the reader.
-import { upperFirst } from "../../base/text";
 import { escapeProse, htmlAttributes } from "../markdown/escape";
 import { linkAttributes } from "../markdown/link-attributes";
 import type { UrlFor } from "../markdown/markdown-context";
 import { shadingIf } from "../markdown/shading-plugin";
 import type { RelatedReading } from "../path/path";
-import { isText } from "../session/reading-kind";
+import { isText, readingNoun } from "../session/reading-kind";
 
 function renderItem({ id, kind, title, link, isPrivate }: RelatedReading, urlFor: UrlFor | undefined): string {
   const opens = isText(kind) ? linkAttributes({ kind: "paper", reading: id }, urlFor) : link && { href: link };
   const name = opens ? `<a${htmlAttributes(opens)}>${escapeProse(title)}</a>` : escapeProse(title);
-  return `<li${htmlAttributes(shadingIf(isPrivate))}>${upperFirst(kind)}: ${name}</li>`;
+  return `<li${htmlAttributes(shadingIf(isPrivate))}>Related ${readingNoun(kind, title)}: ${name}</li>`;
 }
 
 export const renderRelated = (related: readonly RelatedReading[], urlFor?: UrlFor): string =>

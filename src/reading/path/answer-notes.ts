@@ -44,3 +44,7 @@ export const viewKey = ({ text }: GroupQuestion): string => `point:${hashText(qu
 export const viewNoteOf = <N extends Note>(notes: readonly N[], question: GroupQuestion): N | undefined =>
   answerNoteOf(notes, viewKey(question), undefined) ??
   notes.findLast(({ answers, author, target }) => answers && author === undefined && target.point === question.id);
+
+/** Counts what the Notes screen lists: the reader's own notes, answers included. */
+export const countOwnNotes = (notes: readonly Note[]): number =>
+  notes.filter(({ author }) => author === undefined).length;

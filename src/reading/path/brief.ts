@@ -1,4 +1,4 @@
-// Collects everything that the reader has written about a session's papers, for "My brief" and its export.
+// Collects everything that the reader has written about a session's papers, for Notes and its export.
 import { formatCount, joinList } from "../../base/text";
 import type { ExportedBrief } from "../export/export-brief";
 import { byPosition, colourOf } from "../notes/annotation-list";
@@ -60,7 +60,10 @@ export function composeBrief<N extends Note>(
         text: note.body.trim(),
       };
     });
-  const items = [...others, ...prompted.filter((item) => item.text !== "" || isOpen(item))];
+  // A section's note is edited in the list, so it stays there while the reader clears it.
+  const isBeingEdited = ({ key, prompt }: BriefItem): boolean =>
+    prompt?.part === "read" && record.drafts?.[key] !== undefined;
+  const items = [...others, ...prompted.filter((item) => item.text !== "" || isOpen(item) || isBeingEdited(item))];
   const settled = items.filter((item) => !isOpen(item));
   return {
     open: items.filter(isOpen),

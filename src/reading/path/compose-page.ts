@@ -45,7 +45,7 @@ export function composePage(full: FullPath, record: ReaderRecord): Path {
     topics,
     readings,
     alternatives: full.readings.filter(({ isOption }) => isOption).map((each) => asAlternative(each, record)),
-    steps: [...shown.filter(({ part }) => part !== "check"), ...checks, ...discussion, readyStep],
+    steps: [...shown.filter(({ part }) => part !== "check"), ...discussion, ...checks, readyStep],
     picture: omitted.size === 0 ? full.picture : readings.find(({ picture }) => picture)?.picture,
     recapHtml: chosenHtml(recap),
     conclusionHtml: chosenHtml(conclusions),

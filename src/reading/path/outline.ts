@@ -3,8 +3,8 @@ import { getOrInsert } from "../../base/maps";
 import type { Session } from "../session/session";
 import { composePage, type ReaderRecord } from "./compose-page";
 import { fullPath } from "./full-path";
-import { summariseSteps } from "./parts";
-import type { FullPath, Path, StepOutline } from "./path";
+import { partOf, summariseSteps } from "./parts";
+import type { FullPath, Path, PathPart, StepOutline } from "./path";
 import { pathNotStarted, type PathProgress, withStepDone, withStepOpen } from "./progress";
 import { readyStep } from "./steps";
 
@@ -19,10 +19,10 @@ export const outlineSteps = (
 ): Path["steps"] => composePage(outlineOf(session), record).steps;
 
 /** A part that the sidebar lists as one row. It lists the readings by name instead. */
-export type ListedPart = Exclude<StepOutline["part"], "read">;
+export type ListedPart = Exclude<PathPart, "read">;
 
 export const stepsOfPart = (session: Session, progress: PathProgress, part: ListedPart): Path["steps"] =>
-  outlineSteps(session, progress).filter((step) => step.part === part);
+  outlineSteps(session, progress).filter((step) => partOf(step) === part);
 
 /** Returns no steps for a reading that is not on the reader's path. */
 export const stepsOfReading = (session: Session, progress: PathProgress, reading: string): Path["steps"] =>

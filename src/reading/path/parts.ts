@@ -30,7 +30,12 @@ export function summariseSteps(
 ): Omit<PartSummary, "part"> | undefined {
   const [unfinished] = unfinishedSteps(steps, progress);
   const isBegun = steps.some((each) => each.part !== "ready" && (each.id === progress.at || isDone(each, progress)));
-  const step = steps.find(({ id }) => id === progress.at) ?? (isBegun ? unfinished : undefined) ?? steps[0];
+  const step =
+    steps.find(({ id }) => id === progress.at) ??
+    steps.find((each) => each.id === progress.worked && !isDone(each, progress)) ??
+    // The discussion opens on the group's points, however many of our own questions are left.
+    (isBegun && steps[0]?.part !== "discuss" ? unfinished : undefined) ??
+    steps[0];
   const isFinished = steps.every((each) => each.part === "discuss" || isDone(each, progress));
   return step && { status: isBegun ? (isFinished ? "done" : "started") : "new", step };
 }

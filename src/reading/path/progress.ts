@@ -6,7 +6,7 @@ import { type DerivedPlans, discussStep, guideStep, isInGuide, readyStep } from 
 export interface PathProgress {
   /** The id of the step to return to; absent until the path has been started. */
   readonly at?: string | undefined;
-  /** While `at` is the brief or the discussion: the step that the reader was working on before. */
+  /** While `at` is the notes or the group's points: the step that the reader was working on before. */
   readonly worked?: string | undefined;
   /** Whether that step is on screen, as opposed to the guide. */
   readonly isOpen: boolean;
@@ -51,7 +51,7 @@ export const isStarted = ({ at, done }: PathProgress): boolean => at !== undefin
 export const currentStep = <T extends StepOutline>(steps: readonly T[], progress: PathProgress): T | undefined =>
   steps.find(({ id }) => id === progress.at) ?? unfinishedSteps(steps, progress)[0] ?? steps.at(-1);
 
-/** A look at the brief or the discussion does not move the reader's place. */
+/** A look at the notes or the group's points does not move the reader's place. */
 const isAside = (id: string | undefined): boolean => id === readyStep.id || id === discussStep.id;
 
 /**

@@ -123,7 +123,7 @@ export function checkSteps(questions: readonly Question[] = []): readonly (StepO
 
 export const guideStep = { id: "guide", part: "guide", minutes: 0, name: "the guide" } as const;
 export const discussStep = { id: "discuss", part: "discuss", minutes: 0, name: "the discussion" } as const;
-export const readyStep = { id: "ready", part: "ready", minutes: 0, name: "your brief" } as const;
+export const readyStep = { id: "ready", part: "ready", minutes: 0, name: "your notes" } as const;
 
 /** By reading id: the plan derived from the paper's outline, for a reading whose session gives none. */
 export type DerivedPlans = Readonly<Record<string, readonly PlanStep[]>>;

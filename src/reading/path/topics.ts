@@ -36,9 +36,6 @@ export function topicsOf({ groups, points, borrowed = [] }: Session, excerpt: Ex
   return topics.filter(({ questions }) => questions.length > 0);
 }
 
-/** A point that asks nothing is a remark. Whatever a member sends is meant as a question. */
-export const isRemark = ({ text, by }: GroupQuestion): boolean => by === undefined && !/[?？]/.test(text);
-
 function lentTopics(source: BorrowedGuide): readonly Topic[] {
   const lentGroups = new Set(lentGuide(source)?.questions.map(({ group }) => group));
   const { groups, points } = source.session;

@@ -70,7 +70,7 @@ export function publicBrief(
   // The title may name a private reading by its short name, which has no tag.
   const isTitlePrivate =
     hasPrivateTag(brief.title) || readingNames(session) !== readingNames(session?.publicVersion ?? session);
-  const title = isTitlePrivate ? "My brief" : withoutComments(brief.title);
+  const title = isTitlePrivate ? "My notes" : withoutComments(brief.title);
   const filtered: ExportedBrief = { ...brief, title, subtitle: withoutComments(brief.subtitle), lists };
   return filtered as Public<ExportedBrief>;
 }

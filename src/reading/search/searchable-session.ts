@@ -2,7 +2,6 @@
 import { collapseWhitespace } from "../../base/text";
 import { pathAnchor } from "../page/anchor";
 import { plainQuestion } from "../path/answer-notes";
-import { partTitle } from "../path/path";
 import { checkSteps, readSteps, readyStep } from "../path/steps";
 import { withReferencedLabs } from "../session/referenced-labs";
 import { withoutComments } from "../publishing/comments";
@@ -49,21 +48,21 @@ function sectionNotes(reading: Reading): readonly StepText[] {
   });
 }
 
-/** Returns the texts of the session's own section notes, questions and brief. */
+/** Returns the texts of the session's own section notes, questions and takeaways. */
 function stepTexts(session: Session): readonly StepText[] {
   const { route = [], check, recap = [], next = [], readings } = session;
-  const inBrief = (title: string, texts: readonly string[]) => texts.map((text) => stepText(readyStep.id, title, text));
+  const inNotes = (title: string, texts: readonly string[]) => texts.map((text) => stepText(readyStep.id, title, text));
   const conclusions = route.filter(({ kind }) => kind === "conclude").map(({ text }) => text);
   return [
     ...readings.flatMap(sectionNotes),
     ...checkSteps(check).flatMap(({ id, name, ask, answer }) =>
-      answer === undefined ? [] : [stepText(id, `${partTitle("check")}: ${name}`, ask, answer)],
+      answer === undefined ? [] : [stepText(id, `Check yourself: ${name}`, ask, answer)],
     ),
-    ...inBrief("What to remember", [...conclusions, ...recap]),
-    ...inBrief(
+    ...inNotes("What to remember", [...conclusions, ...recap]),
+    ...inNotes(
       sinceTitle,
       readings.flatMap(({ since = [] }) => since.map(({ text }) => text)),
     ),
-    ...inBrief("Read next", next),
+    ...inNotes("Read next", next),
   ];
 }

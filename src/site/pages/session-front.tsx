@@ -187,7 +187,7 @@ export function GuidePreview(props: SessionProps): JSX.Element | null {
             <ol class="site-pad site-route">
               {guide && (
                 <li>
-                  <b>The guide</b> Predict, watch and play
+                  <b>{partTitle("guide")}</b> Predict, watch and play
                 </li>
               )}
               <li>
@@ -195,7 +195,7 @@ export function GuidePreview(props: SessionProps): JSX.Element | null {
                 {guide ? "With a note beside each section" : "Take notes as you go"}
               </li>
               <li>
-                <b>Think it over</b> Answer in your own words
+                <b>{partTitle("check")}</b> Answer in your own words
               </li>
             </ol>
             <div class="flex-row">

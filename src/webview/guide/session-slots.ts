@@ -7,6 +7,7 @@ import { MovedNotesNotice } from "../notes/moved-notice";
 import { type NoteLocation, type Passage, pointAt } from "../notes/note-location";
 import { createNoteSlot, type NotePosition, NoteSlots } from "../notes/note-slots";
 import { type PageText } from "../notes/page-text";
+import { hiddenPointAt } from "./folded-discussion";
 
 export class SessionNoteSlots extends NoteSlots {
   readonly text: PageText;
@@ -76,7 +77,9 @@ export class SessionNoteSlots extends NoteSlots {
   }
 
   all(): readonly HTMLElement[] {
-    return [...(this.#body.parentElement?.querySelectorAll<HTMLElement>(".notes-slot") ?? [])];
+    const inText = this.#body.parentElement?.querySelectorAll<HTMLElement>(".notes-slot") ?? [];
+    // Other screens borrow some of the slots.
+    return [...new Set([...inText, this.unsaved, ...this.#points.values()])];
   }
 
   protected defaultPosition(location: NoteLocation): NotePosition {
@@ -104,6 +107,8 @@ export class SessionNoteSlots extends NoteSlots {
   }
 
   #slotAfter(block: HTMLElement): HTMLElement {
+    const ofHiddenPoint = this.#points.get(hiddenPointAt(block) ?? "");
+    if (ofHiddenPoint) return ofHiddenPoint;
     const name = block.dataset["block"] ?? "";
     const next = block.nextElementSibling;
     if (next instanceof HTMLElement && next.dataset["slotBlock"] === name) return next;

@@ -46,7 +46,7 @@ export function StepNote({ host, session }: { readonly host: PathHost; readonly 
     const save = async (body: string): Promise<void> => {
       await notes.write({ kind: "add", note: { id: newNoteId(), kind, done: false, target: { session }, body } });
       drafts.discard(draft);
-      announce("Saved to your notes and your brief.");
+      announce("Saved to your notes.");
     };
     return (
       <div key={kind} data-kind={kind}>

@@ -8,6 +8,7 @@ import type { LabTarget } from "../../wire/run";
 import type { PaperController } from "../pdf/paper-controller";
 import type { DraftStore } from "../../wire/drafts/draft-store";
 import type { NoteService } from "../notes/note-service";
+import type { NotesView } from "../notes/notes-view";
 import type { PaperRequest } from "../../wire/paper";
 import type { ReadableStore } from "../platform/store";
 import type { Group } from "../../wire/meeting";
@@ -47,10 +48,13 @@ export interface PathHost extends ReaderHost {
   readonly stills: Stills;
   /** Shows a place in the guide. */
   readonly reveal: (anchor: string) => void;
-  /** Opens a discussion point in "Think it over". An unknown id opens the first. */
+  /** Opens a discussion point in the discussion. An unknown id opens the first. */
   readonly openQuestion: (id: string) => void;
   readonly group: () => Promise<Group>;
   readonly notes: NoteService;
+  readonly notesView: Pick<NotesView, "cardActions" | "editorActions" | "positionOf" | "focus">;
+  /** Leads the meeting. */
+  readonly discuss: () => void;
   readonly drafts: DraftStore;
   /** Opens a simulation beside the path. */
   readonly openLab: (target: LabTarget) => void;
@@ -68,7 +72,7 @@ export interface StepProps<Step extends PathStep> {
   readonly progress: PathProgress;
   readonly update: (change: (progress: PathProgress) => PathProgress) => void;
   readonly notes: readonly Note[];
-  /** The id of the discussion point or step that a link has opened, or `askKey()` if the reader wants to ask. */
+  /** The id of the point, note on a point or step that a link has opened, or `askKey()` if the reader wants to ask. */
   readonly openQuestion?: string | undefined;
   readonly citation?: CitedStep | undefined;
   readonly host: PathHost;
@@ -87,14 +91,15 @@ export function useForward(setForward: SetForward, forward: Forward | undefined)
   useLayoutEffect(() => {
     setForward(forward && { ...forward, act: forward.act && (() => latest.current?.act?.()) });
     return () => setForward(undefined);
-  }, [forward?.label, forward?.isQuiet, forward?.act === undefined]);
+  }, [forward?.label, forward?.scrolls, forward?.act === undefined]);
 }
 
 /** Returns the props that fill an element with HTML from our own renderer, which escapes its input. */
 export const rendered = (html: string) => ({ dangerouslySetInnerHTML: { __html: html } });
 
-/** Moves the focus to the forward button, after a control in the step has done its work and disappeared. */
-export const focusForward = (): void => document.querySelector<HTMLElement>(".path-forward")?.focus();
+/** Moves the focus to the forward button, or else to the current part, after the focused control has disappeared. */
+export const focusForward = (): void =>
+  [...document.querySelectorAll<HTMLElement>(".path-track > [aria-current], .path-forward")].at(-1)?.focus();
 
 /** Returns the key of the draft that asks the group about a note, or else asks a new question. */
 export const askKey = (note = ""): string => `ask ${note}`;

@@ -148,8 +148,8 @@ async function followHistory(page: ReaderPeer, fragment: string): Promise<void> 
 }
 
 async function followFragment(page: ReaderPeer, fragment: string): Promise<void> {
-  // The text hides the points that the agenda lists, until a link leads to one.
-  if (fragment.startsWith(matchFragmentPrefix) || document.getElementById(safeDecodeUri(fragment))?.closest(".point"))
+  // The text hides the points that the agenda lists, until a search leads to one.
+  if (fragment.startsWith(matchFragmentPrefix))
     document.querySelector(".site-folded-points")?.classList.remove("site-folded-points");
   if (fragment === "") await page.call("showPart", { part: "guide" });
   else if (fragment === partFragments.check) await page.call("showPart", { part: "check" });

@@ -1,16 +1,8 @@
 // axe-core finds no violations in a session or in the UI shared by all simulations, and pop-ups stay where they belong.
 // scenarios.test.ts checks each simulation's own diagram.
 import { expect, test } from "vitest";
-import {
-  eventually,
-  everyTool,
-  nodes,
-  options,
-  showDiagram,
-  sideNames,
-  sidePanel,
-  unfoldDiscussion,
-} from "../../e2e/panels";
+import { openOverview, openPoint } from "../../e2e/path-bar";
+import { eventually, everyTool, nodes, options, showDiagram, sideNames, sidePanel } from "../../e2e/panels";
 import { takePicture } from "../../editor/picture";
 import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
@@ -33,10 +25,12 @@ test("a session is accessible, and its pop-ups stay in place", async () => {
   const { page, call } = await openSession(lighthouse, { notes });
 
   await step("with every kind of note and an open editor, in every kind of theme", async () => {
-    await unfoldDiscussion(page);
+    await openPoint(page, otherPoint);
     await page.locator("[data-note=n-one]").waitFor();
     await page.getByRole("button", { name: `Add note on point ${otherPoint}` }).click();
     await page.getByRole("textbox", { name: "Note on this point" }).fill("Half a thought");
+    expect(await findings(page, "the discussion")).toEqual([]);
+    await openOverview(page);
     expect(await findings(page, "the session")).toEqual([]);
     // axe cannot see CSS custom highlights, so check their contrast here.
     for (const theme of themes) {

@@ -125,5 +125,5 @@ it("the guide does not flash before an open step", async () => {
   const { page, start } = await openOverview(raft, withStepOpen(pathNotStarted, readyStep.id));
   expect(await page.evaluate(() => document.elementFromPoint(300, 200)?.className)).toBe("path-body");
   await start();
-  await currentPart(page).filter({ hasText: "My brief" }).waitFor();
+  await currentPart(page).filter({ hasText: "Notes" }).waitFor();
 });

@@ -1,7 +1,7 @@
 // The closing article's bench, which runs a simulation for every change.
 import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
-import { openOverview, openStep } from "../../e2e/path-bar";
+import { openOverview, openPart } from "../../e2e/path-bar";
 import { step } from "../../editor/step";
 import { openSession, shippedSessions } from "../session-page";
 
@@ -29,7 +29,7 @@ test("the bench is worked by keyboard, and computes nothing while the article is
     await page.getByText("The learner gets burnt").evaluate((text) => text.scrollIntoView());
     await page.locator(".stage-headline").getByText("takes its business elsewhere").waitFor();
     await page.locator(".study-picture.moving").waitFor();
-    await openStep(page, "My brief");
+    await openPart(page, "Notes");
     await page.locator(".study-picture.moving").waitFor({ state: "detached", timeout: 1500 });
     // Longer than the stage waits before it prepares the next scenes.
     await page.waitForTimeout(1500);

@@ -1,13 +1,14 @@
 // Layout-dependent behaviour of the session page, in a real browser without an editor.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { openPart } from "../../e2e/path-bar";
 import { sharedBrowser } from "../../editor/browser";
 import { passageAnchor } from "../../../src/reading/page/anchor";
 import { searchablePage } from "../../../src/reading/finding";
 import { noteKinds } from "../../../src/reading/notes/note";
 import type { Note } from "../../../src/wire/reader";
 import { openBareLab } from "../bare-lab";
-import { eventually, unfoldDiscussion } from "../../e2e/panels";
+import { eventually } from "../../e2e/panels";
 import { step } from "../../editor/step";
 import { groupSessions } from "../../unit/host/group-sessions";
 import { storySource } from "../../unit/reading/scenes/scene-sources";
@@ -115,7 +116,7 @@ test("notes, links and folds keep their places in the text", async () => {
   await step("folds take no space, indicate their notes and open when navigated to", () => checkFolds(visit));
   await step("Back goes through in-page jumps, then once to the panel whose link led here", async () => {
     await call("leave", { fromOtherPanel: true });
-    await call("reveal", { anchor: "own.tides.1" });
+    await call("reveal", { anchor: "section-more-about-ferries" });
     await page.locator(".outline summary").click();
     await page.locator(".outline a").first().click();
     expect(await call("travel", { direction: "back" })).toEqual({ moved: true });
@@ -125,7 +126,7 @@ test("notes, links and folds keep their places in the text", async () => {
     expect(await call("travel", { direction: "back" })).toEqual({ moved: false });
   });
   await step("a link in a note leads to its passage, which links back", async () => {
-    await unfoldDiscussion(page);
+    await openPart(page, "Discussion");
     await page.locator("[data-note=n-link]").getByRole("link", { name: "the names" }).click();
     await eventually(() => painted(page, "note-found")).toEqual([passage]);
     await page.locator(".mentions").filter({ hasText: "Mentioned in" }).getByRole("link").click();

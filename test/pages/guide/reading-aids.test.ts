@@ -3,7 +3,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { workspace } from "../../stand-in/vscode";
 import { expectVisibleFocus, keysTo } from "../../e2e/keys";
-import { eventually, unfoldDiscussion } from "../../e2e/panels";
+import { eventually } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
@@ -93,7 +93,10 @@ async function checkCitation(page: Page): Promise<void> {
 }
 
 test("focus mode marks one paragraph, and follows scrolling and clicks", async () => {
-  const { page, call } = await openStory(WIDE);
+  // Under any other heading, the points stay in the text.
+  const { page, call } = await openSession(sessionFrom(storySource.replace("## Discussion", "## Our points")), {
+    viewport: WIDE,
+  });
   await readAt(page.getByText("A value is"));
   await call("toggleFocus", {});
   const atHand = () =>
@@ -102,7 +105,7 @@ test("focus mode marks one paragraph, and follows scrolling and clicks", async (
   const [first = NaN] = await atHand();
   await page.evaluate(() => scrollBy(0, 400));
   await eventually(async () => (await atHand())[0]).toBeGreaterThan(first);
-  await unfoldDiscussion(page);
+
   const point = page.locator(".point").first();
   const answer = point.locator("[data-block]:not(.claim)").first();
   await answer.click({ position: { x: 5, y: 5 } });

@@ -5,7 +5,7 @@ import { isSafeSvg } from "../../../src/reading/export/printable";
 import { searchablePage } from "../../../src/reading/finding";
 import { pathAnchor } from "../../../src/reading/page/anchor";
 import { eventually } from "../../e2e/panels";
-import { currentPart, openStep } from "../../e2e/path-bar";
+import { currentPart, openPart } from "../../e2e/path-bar";
 import { step } from "../../editor/step";
 import { routeSource, storySource, twoArticlesSource } from "../../unit/reading/scenes/scene-sources";
 import { findings } from "../findings";
@@ -33,9 +33,7 @@ test("a reader in a small window predicts, crosses out and finishes, and finds e
     expect.soft(stage.x).toBeGreaterThan(text.x + text.width);
     expect.soft(stage.y + stage.height).toBeLessThanOrEqual((await boxOf(page.locator(".path-bar"))).y);
     expect.soft(await isOnScreen(inText(page, "never meet"))).toBe(true);
-    expect
-      .soft(await page.locator(".path-track").innerText())
-      .toMatch(/The guide\s+The paper\s+Think it over\s+My brief/);
+    expect.soft(await page.locator(".path-track").innerText()).toMatch(/Guide\s+Paper\s+Discussion\s+Notes/);
   });
   await step("Read on reaches the next scene, which has the guide's cast", async () => {
     while (!(await isOnScreen(inText(page, "A value is")))) await forward(page, "Read on");
@@ -72,14 +70,14 @@ test("a reader in a small window predicts, crosses out and finishes, and finds e
     await page.getByRole("link", { name: /Write the rule.*creates files/ }).waitFor();
     await readAt(page.getByRole("heading", { name: "More about ferries" }), 0.7);
     await eventually(() => progressOf(visit).done).toContain("guide:own");
-    await forward(page, "Next: the paper");
+    await forward(page, "Next: Paper");
     await page.locator(".paper-plan").getByRole("button", { name: "Get the paper" }).waitFor();
     expect.soft(await findings(page, "the paper's plan")).toEqual([]);
-    await forward(page, "Next: think it over");
+    await forward(page, "Next: Discussion");
     expect.soft(progressOf(visit).done.filter((id) => id.startsWith("read:"))).toEqual([]);
   });
   await step("the brief leads back to a wrong guess, and a reload keeps it", async () => {
-    await openStep(page, "My brief");
+    await openPart(page, "Notes");
     await page
       .locator(".brief-mishap", { hasText: "I said “Coffee.”" })
       .getByRole("button", { name: "See why" })
@@ -149,7 +147,7 @@ test("on a phone the stage stays above the text, and a reader left in the articl
     path: { isOpen: true, at: "read:island/7", done: [] },
     state: { version: 1, session: story.uri, place: { block: 5, offset: 0 } },
   });
-  await currentPart(page).filter({ hasText: "The guide" }).waitFor();
+  await currentPart(page).filter({ hasText: "Guide" }).waitFor();
   expect.soft(await page.evaluate(() => scrollY)).toBeGreaterThan(300);
   await readAt(inText(page, "Rome wants coffee"), 0.55);
   await untilStaged(page, "What does Rome propose?");

@@ -19,7 +19,7 @@ test("a saved page opens as an article of its own, with its original a click awa
   await line(window.page, "blog.example/ferries").waitFor();
   await window.page.getByRole("button", { name: "Open the original" }).waitFor();
   expect(window.tabs.map(({ panel }) => panel.title)).toEqual(["Counting ferries"]);
-  expect(await currentPart(window.page).innerText()).toContain("The article");
+  expect(await currentPart(window.page).innerText()).toContain("Article");
 });
 
 test("one printed page of Session 6's reading is not taken for another paper", async () => {

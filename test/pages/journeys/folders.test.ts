@@ -11,17 +11,17 @@ import { world } from "../../stand-in/vscode";
 import { home } from "../../stand-in/window";
 import { startEditor } from "../joined";
 import { folder, openWorkspace } from "./workspace";
-import { countDoneSteps, openStep } from "../../e2e/path-bar";
+import { countDoneQuestions, openPart, openRow } from "../../e2e/path-bar";
 
 async function answer(reader: Frame, question: number, text: string): Promise<void> {
-  await openStep(reader, `Think it over: question ${question}`);
+  await openRow(reader, `question ${question}`);
   await reader.getByRole("textbox", { name: "My answer" }).fill(text);
-  await reader.getByRole("button", { name: "Show the answer" }).press("Enter");
+  await reader.getByRole("button", { name: "Show our answer" }).press("Enter");
   await reader.getByText("Saved to your notes").waitFor();
 }
 
 async function expectAnswer(reader: Frame, question: number, text: string): Promise<void> {
-  await openStep(reader, `Think it over: question ${question}, done`);
+  await openRow(reader, `question ${question}, done`);
   await eventually(() => reader.getByRole("textbox", { name: "My answer" }).inputValue()).toBe(text);
 }
 
@@ -44,15 +44,15 @@ test("a reader starts Raft in one folder, and continues in two windows on anothe
   await answer(other, 3, "Terms order the leaders.");
   await answer(one, 4, "Logs never diverge.");
   await first.focus();
-  expect(await countDoneSteps(one)).toBe(3);
+  expect(await countDoneQuestions(one)).toBe(3);
   await expectAnswer(one, 3, "Terms order the leaders.");
 
   await step("the brief is exported with its picture and the reader's answer", async () => {
-    await openStep(one, "My brief");
+    await openPart(one, "Notes");
     await one.locator(".brief-picture svg").first().waitFor();
     await editor.settled();
     world.answer = choosing(["(brief)"]);
-    await one.getByRole("button", { name: "Export my brief" }).click();
+    await one.getByRole("button", { name: "Export…" }).click();
     await editor.settled();
     expect(read(`${home}/1-raft (brief).html`)).toMatch(
       /<svg.*My answers.*A majority is not enough.*What to remember/s,

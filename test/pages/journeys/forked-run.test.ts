@@ -1,6 +1,7 @@
 // A reader follows a link into a run, takes it over, and finds everything as it was after a reload.
 import type { Frame, Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { openOverview, openPart } from "../../e2e/path-bar";
 import {
   act,
   cursor,
@@ -8,7 +9,7 @@ import {
   expectCursor,
   moment,
   node,
-  openFromDiscussion,
+  openSecondBallot,
   pauseAtMove,
   scrubber,
   showDiagram,
@@ -17,7 +18,6 @@ import {
   standing,
   type Standing,
   sidePanel,
-  toSecondBallot,
   transport,
 } from "../../e2e/panels";
 import { home } from "../../stand-in/window";
@@ -87,14 +87,14 @@ async function forkAgain(lab: Frame, there: number): Promise<void> {
 
 /** Adds a note to a point and returns the text of the notes file. */
 async function writeNote({ editor, read }: Workspace, reader: Frame): Promise<string> {
-  await reader.getByRole("button", { name: "Add note on point own.lamp.1" }).click();
+  await reader.getByRole("button", { name: "Add note on point own.lamp.2" }).click();
   await reader.getByRole("textbox", { name: "Note on this point" }).fill(NOTE);
   await reader.getByRole("button", { name: "Done", exact: true }).click();
   await reader.getByRole("article", { name: "Your note" }).getByText("authors found the master lease").waitFor();
   await editor.settled();
   const written = read(notesFile);
   expect(written).toContain(NOTE);
-  expect(written).toMatch(/^\*\*Note\*\* on \[.+\]\(point:own\.lamp\.1\) \^n-/m);
+  expect(written).toMatch(/^\*\*Note\*\* on \[.+\]\(point:own\.lamp\.2\) \^n-/m);
   return written;
 }
 
@@ -111,9 +111,10 @@ async function expectRun(lab: Frame, there: number): Promise<void> {
 
 /** Checks that the note was restored, and the scroll position to within a few pixels. */
 async function expectReading(reader: Frame, before: Standing): Promise<void> {
-  await reader.getByRole("article", { name: "Your note" }).getByText("authors found the master lease").waitFor();
   await eventually(async () => (await standing(reader)).block).toBe(before.block);
   await eventually(async () => Math.abs((await standing(reader)).offset - before.offset)).toBeLessThan(4);
+  await openPart(reader, "Discussion");
+  await reader.getByRole("article", { name: "Your note" }).getByText("authors found the master lease").waitFor();
 }
 
 /** Checks that a restored turn is still persisted, up to a move made just before the next reload. */
@@ -145,12 +146,13 @@ test("a user reads, opens and forks a run and writes a note, and everything is r
   const workspace = await openWorkspace({ "sessions/coast/1-lamp.md": lighthouseText }, { guides: "none", viewport });
   const { editor, window, read } = workspace;
   const reader = (await window.openSession("own")).page.mainFrame();
-  await openFromDiscussion(reader, toSecondBallot(reader));
+  await openSecondBallot(reader);
   const lab = await labIn(window);
   const there = await expectKeyStep(lab);
   await crashTwo(lab.page(), lab, there);
   await forkAgain(lab, there);
   const written = await writeNote(workspace, reader);
+  await openOverview(reader);
   await reader
     .locator(".body p[data-block]")
     .nth(2)

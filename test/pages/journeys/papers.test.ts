@@ -126,7 +126,7 @@ test("a PDF is highlighted in three actions, recognised, listed, reloaded when i
   expect((await window.services.library.standalone()).map(({ session }) => session.title)).toEqual([title]);
   await page
     .locator(".path-track")
-    .getByRole("button", { name: /^The guide/ })
+    .getByRole("button", { name: /^Guide/ })
     .waitFor();
   expect([(await highlighted(page)).length, window.tabs.length]).toEqual([1, 1]);
   await highlight(workspace, page, "A second edition.");

@@ -2,7 +2,8 @@
 // neither a panel nor the host.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually, expectCursor, scrubber, unfoldDiscussion } from "../../e2e/panels";
+import { openPoint } from "../../e2e/path-bar";
+import { eventually, expectCursor, scrubber } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { takePicture } from "../../editor/picture";
 import { step } from "../../editor/step";
@@ -171,7 +172,7 @@ test("a session's exports need nothing but their own files, and invalid messages
     await expectCursor(lab, 0);
     await openRun();
     await eventually(() => scrubber(lab).getAttribute("aria-valuetext")).toMatch(/^Step [1-9]/);
-    await unfoldDiscussion(page);
+    await openPoint(page, "own.lamp.1");
     await page.getByRole("button", { name: "Add note on point own.lamp.1" }).click();
     await page.getByRole("textbox", { name: "Note on this point" }).fill("Still here.");
     await page.getByRole("button", { name: "Done", exact: true }).click();

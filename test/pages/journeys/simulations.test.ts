@@ -62,7 +62,7 @@ test("a run copied as a code block reopens from a note", async () => {
   await said(lab, "Code block copied.");
   const fence = world.clipboard;
   expect(fence).toMatch(/^```lab\nlab: paxos\n[^]*"crash"[^]*```\n$/);
-  await reader.getByRole("button", { name: "Add note on point s2.paxos.1" }).click();
+  await reader.getByRole("button", { name: "Add note on point" }).click();
   await reader.getByRole("textbox", { name: "Note on this point" }).fill(`What if A leaves just then?\n\n${fence}`);
   await reader.getByRole("button", { name: "Done", exact: true }).click();
   const note = reader.getByRole("article", { name: "Your note" });

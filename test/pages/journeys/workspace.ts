@@ -1,7 +1,7 @@
 // A window on a folder, for the reader's journeys across commands, tabs and reloads.
 import { posix } from "node:path";
 import type { Frame } from "playwright-core";
-import { openFromDiscussion, toSecondBallot } from "../../e2e/panels";
+import { openSecondBallot } from "../../e2e/panels";
 import { home } from "../../stand-in/window";
 import { type EditorOptions, type EditorWindow, startEditor } from "../joined";
 
@@ -40,6 +40,6 @@ export const labIn = (window: EditorWindow): Promise<Frame> =>
 export async function openBoth() {
   const workspace = await openWorkspace({}, { viewport: { width: 800, height: 950 } });
   const reader = (await workspace.window.openSession("s2")).page.mainFrame();
-  await openFromDiscussion(reader, toSecondBallot(reader));
+  await openSecondBallot(reader);
   return { ...workspace, reader, lab: await labIn(workspace.window) };
 }

@@ -1,13 +1,14 @@
 // Notes and their drafts survive slow storage, failed saves, changes to their file and a closed page.
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
+import { openOverview, openPoint } from "../../e2e/path-bar";
 import { releasedNotes } from "../../../src/migrations/draft-formats";
 import type { NoteDraft } from "../../../src/wire/note";
-import { eventually, unfoldDiscussion } from "../../e2e/panels";
+import { eventually } from "../../e2e/panels";
 import { step } from "../../editor/step";
 import { home } from "../../stand-in/window";
-import { addNotes, clearNotes, lighthouse, noteOf, otherPoint, point } from "../lighthouse";
-import { openSession } from "../session-page";
+import { addNotes, clearNotes, lighthouse, lighthouseText, noteOf, otherPoint, point } from "../lighthouse";
+import { openSession, sessionFrom } from "../session-page";
 
 const never = new Promise<never>(() => {});
 
@@ -19,11 +20,11 @@ test("no edit, undo, deletion or failed save discards any text", async () => {
   const bodies = async () => (await storedNotes()).map(({ body }) => body);
   const status = (text: string): Promise<void> => page.getByRole("status").getByText(text).waitFor();
   const write = async (text: string): Promise<void> => {
+    await openPoint(page, point);
     await page.getByRole("button", { name: `Add note on point ${point}` }).click();
     await page.keyboard.type(text);
     await page.keyboard.press("Control+Enter");
   };
-  await unfoldDiscussion(page);
 
   await step("adding a note is undone and redone", async () => {
     await write("First");
@@ -72,6 +73,7 @@ test("no edit, undo, deletion or failed save discards any text", async () => {
 
   await step("a highlight that could not be saved is kept for a retry", async () => {
     save = () => Promise.reject(new Error("Free some space, then save the note again."));
+    await openOverview(page);
     await page.locator(".body > p[data-block]").first().selectText();
     await call("compose", { kind: "highlight" });
     await page.getByRole("alert").getByText("Free some space").waitFor();
@@ -120,12 +122,14 @@ test("a page finishes or restores what earlier pages left unfinished", async () 
     { key: "n-old", kind: "note", target, text: "Written" },
   ];
   const inPageState: NoteDraft = { key: `point ${otherPoint}`, kind: "note", target: otherTarget!, text: "Half" };
-  const { page, window, editor, storedNotes, storedDrafts } = await openSession(lighthouse, {
+  // A discussion that has more than points and paragraphs stays in the guide.
+const withFold = sessionFrom(lighthouseText.replace("## Discussion", "## Discussion\n\n- Apologies"));
+  const { page, window, editor, storedNotes, storedDrafts } = await openSession(withFold, {
     notes: [noteOf("n-1", "Written")],
     drafts: releasedNotes("", released, false),
     state: { version: 1, session: lighthouse.uri, drafts: [inPageState] },
   });
-  const fieldOn = (id: string): Locator => window.page.locator(`[data-point="${id}"] [data-draft] > textarea`);
+  const fieldOn = (id: string): Locator => window.page.locator(`[data-slot-point="${id}"] [data-draft] > textarea`);
   await editor.settled();
 
   await step(
@@ -146,7 +150,7 @@ test("a page finishes or restores what earlier pages left unfinished", async () 
 
   await step("a restored draft opens the fold that would hide it, but only once", async () => {
     expect([await fieldOn(otherPoint).inputValue(), await fieldOn(otherPoint).isVisible()]).toEqual(["Half", true]);
-    await page.locator("details.folded > summary", { hasText: "Discussion" }).click();
+await page.locator("details.folded > summary", { hasText: "Discussion" }).click();
     await page.locator(".session-notes").getByRole("button", { name: "Add note" }).click();
     await page.locator(".session-notes [data-draft] > textarea").waitFor();
     expect(await fieldOn(otherPoint).isVisible()).toBe(false);
@@ -178,7 +182,7 @@ test("every kind of change made just before a reload is applied after it", async
     intercept: { ready: () => void (hasEnded = false), changeNote: unlessEnded, keepDraft: unlessEnded },
   });
   const card = (body: string): Locator => page.getByRole("article").filter({ hasText: body });
-  await unfoldDiscussion(page);
+  await openPoint(page, otherPoint);
   await page.getByRole("button", { name: `Add note on point ${otherPoint}` }).click();
   await page.keyboard.type("Adde");
   await eventually(storedDrafts).toMatchObject([{ text: "Adde" }]);
@@ -197,6 +201,7 @@ test("every kind of change made just before a reload is applied after it", async
   await page.keyboard.press("Control+Enter");
   await card("Ticked").getByRole("checkbox").press("Space");
   await card("Deleted").getByRole("button", { name: "Delete" }).click();
+  await openOverview(page);
   await page.locator(".body > p[data-block]").first().selectText();
   await Promise.race([call("compose", { kind: "highlight" }), page.waitForTimeout(0)]);
   await eventually(() => page.getByRole("article", { name: "Your highlight" }).count()).toBe(1);

@@ -2,7 +2,7 @@
 import { expect, test } from "vitest";
 import { searchablePage } from "../../../src/reading/finding";
 import { findQuote } from "../../../src/reading/notes/anchors";
-import { currentPart, openStep } from "../../e2e/path-bar";
+import { currentPart, openRow } from "../../e2e/path-bar";
 import { takePicture } from "../../editor/picture";
 import { step } from "../../editor/step";
 import { printed, select } from "../paper-parts";
@@ -24,7 +24,7 @@ test("New Note writes on the screen that is showing", async () => {
     expect(await storedNotes()).toMatchObject([
       { body: expect.stringMatching(/Protocol Buffers[^]*Fields have numbers/) },
     ]);
-    expect(await currentPart(page).textContent()).toContain("The article");
+    expect(await currentPart(page).textContent()).toContain("Article");
   });
   await step("Ctrl+Enter saves such a note, and does not finish the reading", async () => {
     await page.locator(".plan-notes textarea").first().fill("A stub hides the network.");
@@ -33,14 +33,14 @@ test("New Note writes on the screen that is showing", async () => {
     expect([(await storedNotes()).length, await page.locator(".paper-plan").count()]).toEqual([2, 1]);
   });
   await step("any other step gets a form", async () => {
-    await openStep(page, /^Think it over: question 1/);
+    await openRow(page, "question 1");
     await call("compose", { kind: "todo" });
     await page.getByRole("textbox", { name: "To-do on this session" }).fill("Look up deadlines.");
     await takePicture(page, "step-note");
     await page.getByRole("button", { name: "Done", exact: true }).click();
     await editor.settled();
     expect(await storedNotes()).toContainEqual(expect.objectContaining({ kind: "todo", body: "Look up deadlines." }));
-    expect(await currentPart(page).textContent()).toContain("Think it over");
+    expect(await currentPart(page).textContent()).toContain("Discussion");
   });
 });
 

@@ -228,8 +228,9 @@ test("a simulation closes the sidebar only if it needs the room, and the window 
   const { page, sent } = await openWithRule();
   for (const [width, outerWidth, requests] of [
     [1872, 2220, 0],
-    [1092, 1092, 0],
-    [1092, 1440, 1],
+    [1092, 1440, 0],
+    [860, 860, 0],
+    [860, 1440, 1],
   ] as const) {
     await page.setViewportSize({ width, height: 812 });
     await page.evaluate((size) => void Object.assign(window, size), { outerWidth });

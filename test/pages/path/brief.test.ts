@@ -1,5 +1,6 @@
-// My brief remembers the rules that the reader crossed out, their own failing runs and their wrong guesses.
+// Notes remembers the rules that the reader crossed out, their own failing runs and their wrong guesses.
 import { expect, test } from "vitest";
+import { openOverview } from "../../e2e/path-bar";
 import { findLab } from "../../../src/labs/index";
 import type { ExportedBrief } from "../../../src/reading/export/export-brief";
 import { pathAnchor } from "../../../src/reading/page/anchor";
@@ -69,7 +70,7 @@ test("the brief lists, replays and exports what the reader broke and guessed wro
   await takePicture(page, "brief-mishaps");
   expect(complaints(await runAxe(page, { within: "#path" }))).toEqual([]);
 
-  await page.getByRole("button", { name: "Export my brief" }).click();
+  await page.getByRole("button", { name: "Export…" }).click();
   await eventually(() => exported.length).toBe(1);
   const itemsOf = (title: string) => exported[0]!.lists.find((list) => list.title === title)!.items;
   const runs = await Promise.all(
@@ -142,9 +143,12 @@ test("a note on a PDF is the reader's own and can be edited, although it is stor
   await page.locator(".note-editor textarea").fill("Clock drift matters.");
   await page.locator(".path-track .to-ready").click();
   const entry = page.locator(".brief-entry", { hasText: "Clock drift matters." });
-  await eventually(() => entry.locator(".brief-actions").textContent()).toBe("Edit");
+  await entry.hover();
   await entry.getByRole("button", { name: "Edit" }).click();
-  await page.locator(".read-margin .note-body").getByText("Clock drift matters.").waitFor();
+  await page.locator(".brief .note-editor textarea").fill("Clock drift matters. A lot.");
+  await page.keyboard.press("Control+Enter");
+  await entry.getByRole("button", { name: /p\. 1/ }).click();
+  await page.locator(".read-paper .note-body").getByText("Clock drift matters. A lot.").waitFor();
 });
 
 test("an empty brief says what it will keep, and leads back to the guide", async () => {
@@ -154,7 +158,7 @@ test("an empty brief says what it will keep, and leads back to the guide", async
   await page.locator(".brief-picture svg").first().waitFor();
   await call("reveal", { anchor: pathAnchor("ready") });
   await page.getByRole("heading", { name: /^What has happened since/ }).waitFor();
-  await page.getByRole("button", { name: "Back to the session" }).click();
+  await openOverview(page);
   await page.locator(".to-guide[aria-current]").waitFor();
 });
 
@@ -192,9 +196,9 @@ test("the brief shades the recap lines, guesses and notes that its export omits"
         .map(({ textContent }) => textContent),
     );
   expect(hatched).toEqual(
-    ["salaries", "For me", "Ours never", "Bob lies"].map((each) => expect.stringContaining(each)),
+    ["For me", "salaries", "Ours never", "Bob lies"].map((each) => expect.stringContaining(each)),
   );
-  await page.getByRole("button", { name: "Export my brief" }).click();
+  await page.getByRole("button", { name: "Export…" }).click();
   await eventually(() => exported.length).toBe(1);
   expect(exported[0]!.lists.at(-1)!.items.map(({ text }) => text.trim())).toEqual(["Leases expire."]);
 });
@@ -210,7 +214,7 @@ test("a private scene is shaded on the stage, and its crossed-out sentence in th
     intercept: { exportBrief: (brief) => exported.push(brief) },
   });
   await eventually(() => page.locator(".brief-mishap[data-private]").count()).toBe(1);
-  await page.getByRole("button", { name: "Export my brief" }).click();
+  await page.getByRole("button", { name: "Export…" }).click();
   await eventually(() => exported.length).toBe(1);
   expect(JSON.stringify(exported)).not.toContain("ledger");
   const guide = await open(session, { isOpen: false, done: [] });
@@ -235,6 +239,6 @@ test("the brief lists and exports the rules that the reader invented", async () 
     expect.stringMatching(/^§2\.1Hear from over half.*“Quorums overlap”\. See why$/),
     expect.stringMatching(/highest ballot number.*This failed first: Propose the value that has the most votes/),
   ]);
-  await page.getByRole("button", { name: "Export my brief" }).click();
+  await page.getByRole("button", { name: "Export…" }).click();
   await eventually(() => exported[0]?.lists.find(({ title }) => title === "What I invented")?.items.length).toBe(2);
 });

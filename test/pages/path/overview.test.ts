@@ -1,7 +1,7 @@
 // The head of a group's session, with and without a guide to borrow, and the bar below it.
 import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
-import { currentPart, openOverview, stepList } from "../../e2e/path-bar";
+import { currentPart, openOverview } from "../../e2e/path-bar";
 import { complaints, runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { groupFile, memberQuestion } from "../../unit/host/group-sessions";
@@ -32,7 +32,7 @@ test("a group's session opens on the guide that it borrows, below its own meetin
       .soft(await meeting.getByRole("link", { name: "call.example" }).getAttribute("href"))
       .toBe("https://call.example/a?b=1");
   });
-  await step("the agenda opens its questions in Think it over", async () => {
+  await step("the agenda opens its questions in the discussion", async () => {
     await page.getByRole("button", { name: memberQuestion }).click();
     await page.locator(".think-point[aria-current]").getByText(memberQuestion).waitFor();
     await openOverview(page);
@@ -46,16 +46,15 @@ test("a group's session opens on the guide that it borrows, below its own meetin
     await eventually(async () => (await storedNotes()).map(({ target }) => target.quote?.exact)).toEqual([words]);
     await eventually(async () => (await highlighted(page)).join("")).toBe(words);
   });
-  await step("the bar is one row, and the keyboard reaches any step from it", async () => {
+  await step("the bar is one row, and the keyboard reaches any part from it", async () => {
     for (const width of [520, 360]) {
       await page.setViewportSize({ width, height: 800 });
-      await eventually(() => page.locator(".path-bar button:visible").count()).toBe(width < 480 ? 2 : 5);
+      await eventually(() => page.locator(".path-bar button:visible").count()).toBe(5);
       expect.soft(await page.locator(".path-bar").evaluate((bar) => bar.scrollWidth - bar.clientWidth)).toBe(0);
     }
-    await currentPart(page).press("Enter");
-    await page.locator(".path-steps [aria-current]:focus").waitFor();
+    await currentPart(page).focus();
     expect.soft(complaints(await runAxe(page, { within: ".path-bar" }))).toEqual([]);
-    for (const key of ["ArrowDown", "Enter"]) await page.keyboard.press(key);
+    for (const key of ["Tab", "Tab", "Tab", "Enter"]) await page.keyboard.press(key);
     await page.locator(".path-track > .to-ready[aria-current]:focus").waitFor();
   });
 });
@@ -67,11 +66,11 @@ test("a past session without a guide of its own shows a related simulation, and 
   const head = await page.locator(".overview").innerText();
   expect.soft(head).toMatch(/To read: Fast Paxos[^]*comes from the guide to a related paper[^]*Your group discussed/);
   expect.soft(head).not.toMatch(/2019|your time|Lead the|calendar|Ask the group/);
-  expect.soft((await currentPart(page).innerText()).trim()).toBe("The session");
-  await page.locator(".path-forward", { hasText: "Next: the paper" }).click();
+  expect.soft((await currentPart(page).innerText()).trim()).toBe("Session");
+  await page.locator(".path-forward", { hasText: "Next: Paper" }).click();
   await page.getByRole("button", { name: "Choose a PDF…" }).waitFor();
   await page.locator(".path-forward", { hasText: "Done reading" }).click();
-  await (await stepList(page)).getByRole("button", { name: /^The paper: .*, done$/ }).waitFor();
+  await page.getByRole("button", { name: /^Paper ?, done$/ }).waitFor();
   await call("discuss", {});
   await page.getByRole("region", { name: "Meeting" }).getByRole("button", { name: memberQuestion }).waitFor();
 });

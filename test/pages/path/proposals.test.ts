@@ -1,4 +1,4 @@
-// "Would this work?" in "Think it over" and in the meeting.
+// "Would this work?" in "Discussion" and in the meeting.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { findLab } from "../../../src/labs/index";

@@ -1,4 +1,4 @@
-// "The paper": with and without a guide, and without the paper's PDF.
+// "Paper": with and without a guide, and without the paper's PDF.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
@@ -12,7 +12,7 @@ import { highlighted, painted, line, printed, select, sheet, textIsRead, useTool
 import { openReadIt, pdfPath, sessionFrom, stating } from "../session-page";
 import { world } from "../../stand-in/vscode";
 import { uriOf } from "../../stand-in/window";
-import { openStep, stepList } from "../../e2e/path-bar";
+import { openRow, openSection } from "../../e2e/path-bar";
 
 const session = (plan: string) =>
   sessionFrom(`---
@@ -127,8 +127,8 @@ test("the note follows the section, a figure plays beside one column, and highli
     await margin.getByRole("region", { name: "Picture" }).waitFor();
   });
   expect(await runAxe(page.mainFrame())).toEqual([]);
-  await openStep(page, "Think it over: question 1");
-  await openStep(page, "The paper: §2.1");
+  await openRow(page, "question 1");
+  await openSection(page, "2.1");
   await eventually(() => highlighted(page, "question")).toEqual(["2.1 Leases"]);
   await eventually(() => topOf(page, "2.1 Leases")).toBeLessThan(120);
 
@@ -160,7 +160,7 @@ test("a rule's failure leads on to the proposals that would change the rule, wit
   await player.getByRole("heading", { name: "Right: it breaks." }).waitFor();
   await player.getByRole("slider").press("End");
   expect(await runAxe(page.mainFrame())).toEqual([]);
-  await openStep(page, "The paper: §2.1");
+  await openSection(page, "2.1");
   await player.getByRole("button", { name: /^Run: Without “/ }).waitFor();
 });
 
@@ -240,8 +240,7 @@ test("a rule that this edition lacks is marked in the list, and an opposite sent
 
 test("a paper without a guide gets a plan", async () => {
   const { page } = await openReadIt(session(""), printed);
-  await (await stepList(page)).getByRole("button", { name: "The paper: §3" }).waitFor();
-  await page.keyboard.press("Escape");
+  await forward(page, "Done with §1").waitFor();
   expect(await runAxe(page.mainFrame())).toEqual([]);
   await forward(page, "Done with §1").click();
   await eventually(() => topOf(page, "2 The Single Lock")).toBeLessThan(120);
@@ -264,12 +263,11 @@ test("leaving a step saves the open note and closes an empty one, but scrolling 
     await page.locator(".page.shifted").first().waitFor();
     await eventually(() => topOf(page, "Many Locks")).toBeLessThan(120);
     await page.locator(".read-paper").getByText("Now there are many.").waitFor();
-    for (const name of ["My brief", "The paper"])
-      await page.locator(".path-track").getByRole("button", { name }).click();
+    for (const name of ["Notes", "Paper"]) await page.locator(".path-track").getByRole("button", { name }).click();
     await page.locator(".read-paper").getByText("Now there are many.").waitFor();
     await eventually(() => topOf(page, "Many Locks")).toBeLessThan(120);
   });
-  await openStep(page, "The paper: §1");
+  await openSection(page, "1");
   await editor.settled();
   const editors = () => page.locator(".note-editor").count();
   await startNote(page, "1 Introduction", "By the button");
@@ -285,19 +283,19 @@ test("leaving a step saves the open note and closes an empty one, but scrolling 
   await page.locator(".sheets").evaluate((sheets) => sheets.scrollTo(0, 0));
   await page.locator(".read-paper").getByText("Start here.").waitFor();
   expect(await editors()).toBe(1);
-  await forward(page, "My brief").click();
+  await forward(page, "Notes").click();
   await page.locator(".read-paper").waitFor({ state: "detached" });
   for (const text of ["By the button", "By the bar"]) await page.locator(".path-body").getByText(text).waitFor();
-  await openStep(page, "The paper: §1");
+  await openSection(page, "1");
   await editor.settled();
   isDiskFull = true;
   await step("a note that cannot be saved on leaving says so, and keeps its text", async () => {
     await startNote(page, "1 Introduction", "Who rows?");
     await forward(page, "Done with §1").click();
     await page.getByRole("alert").getByText("The disk is full.").waitFor();
-    await forward(page, "My brief").click();
+    await forward(page, "Notes").click();
     await page.getByRole("status").getByText("The disk is full.").waitFor();
-    await openStep(page, "The paper: §1");
+    await openSection(page, "1");
     expect(await page.locator(".note-editor textarea").inputValue()).toBe("Who rows?");
   });
 });

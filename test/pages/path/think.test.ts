@@ -1,4 +1,4 @@
-// "Think it over", "My brief" and the path's forward button.
+// "Discussion", "Notes" and the path's forward button.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import type { ExportedBrief } from "../../../src/reading/export/export-brief";
@@ -9,6 +9,7 @@ import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
 import { groupFile, groupSessions } from "../../unit/host/group-sessions";
 import { storySource } from "../../unit/reading/scenes/scene-sources";
+import { lighthouseText, noteOf, onPassage, otherPoint } from "../lighthouse";
 import { findings } from "../findings";
 import { slipway, slipwayAbstract } from "../../papers/slipway";
 import {
@@ -19,7 +20,7 @@ import {
   shippedSessions,
   type TestSession,
 } from "../session-page";
-import { openStep, stepList } from "../../e2e/path-bar";
+import { openPart, openRow } from "../../e2e/path-bar";
 
 /** Opens a session at the first step of a kind, with every earlier step done. */
 async function openAt(entry: TestSession, part: string, options: SessionOptions = {}) {
@@ -59,7 +60,7 @@ const file = groupFile(1, ["f4: Facebook's Warm BLOB Storage System"]);
 /** With the steps that it borrows from the guide. */
 const club = { ...sessionFrom(file.source), session: groupSessions([file])[0]!.session };
 
-test("the guide's answers wait for the reader's, and the group's discussion follows as a page", async () => {
+test("our answers wait for the reader's, on the same page as the group's points", async () => {
   let slow = Promise.resolve();
   const { page, button, field, storedNotes } = await openAt(sessionFrom(storySource), "check", {
     intercept: { changeNote: () => slow },
@@ -67,41 +68,76 @@ test("the guide's answers wait for the reader's, and the group's discussion foll
   await step("a question shows its answer without waiting for its one save, or without an answer", async () => {
     let release = (): void => {};
     slow = new Promise<void>((resolve) => (release = resolve));
-    const comparison = page.getByText("The guide’s answer");
+    const comparison = page.getByText("Our answer", { exact: true });
     await field("My answer").fill("To ask, <b>if</b> anybody knows.");
     expect.soft(await comparison.count()).toBe(0);
     await page.keyboard.press("Control+Enter");
     await comparison.waitFor();
     await button("Next question").click();
-    await openStep(page, "question 1, done");
+    await openRow(page, "question 1, done");
     await field("My answer").fill("To ask, <b>if</b> anybody has voted.");
     await button("Next question").click();
-    await button("Show the answer").click();
+    await button("Show our answer").click();
     release();
     await expectAccessible(page, "a question");
   });
-  await step("each point shows its answer on request, and takes the reader's view", async () => {
-    await button("Next: the discussion").click();
+  await step("the selected point has our view in the pane, and takes the reader's note", async () => {
     await page.getByRole("heading", { name: "What the group discussed" }).waitFor();
-    const answers = ["The others bail.", "the ferry waits for it"].map((text) => page.locator("#path").getByText(text));
-    expect(await Promise.all(answers.map((answer) => answer.count()))).toEqual([0, 0]);
-    while ((await button("Show the answer").count()) > 0) await button("Show the answer").first().click();
-    for (const answer of answers) await answer.waitFor();
+    await openRow(page, "point 1");
+    const views = [await page.locator(".beside").innerText()];
+    while (await button("Next point").isVisible()) {
+      await button("Next point").press("Enter");
+      if (await button("Show our view").isVisible()) await button("Show our view").click();
+      views.push(await page.locator(".beside").innerText());
+    }
+    for (const text of ["The others bail.", "the ferry waits for it"])
+      expect(views.filter((view) => view.includes(text))).toHaveLength(1);
     const point = page.locator(".think-point", { hasText: "How large is a boat?" });
-    await point.getByRole("button", { name: "Add my view" }).click();
+    await point.getByText("How large is a boat?").click();
+    await point.getByRole("button", { name: "Add note" }).click();
     await page.keyboard.type("Small.");
+    await page.keyboard.press("Control+Enter");
     await point.getByRole("checkbox", { name: "bring this up" }).check();
-    await page.locator(".split-stage svg").first().waitFor();
+    await page.locator(".beside svg").first().waitFor();
     await expectAccessible(page, "the discussion");
   });
-  await openStep(page, "My brief");
+  await openPart(page, "Notes");
   await page.locator(".brief-mine").getByText("To ask, <b>if</b> anybody has voted.").waitFor();
-  await page.locator("section", { hasText: /^My questionsMy view · How large.*Small\./ }).waitFor();
-  await eventually(async () => (await storedNotes()).map(({ body }) => body.split("\n\n")[1])).toEqual([
+  await page.locator("section", { hasText: /^My questionsMy view · How large/ }).waitFor();
+  await page.locator(".brief section", { hasText: /^On the discussionHow large.*Small\./ }).waitFor();
+  await eventually(async () => (await storedNotes()).map(({ body }) => body.split("\n\n").at(-1)).toSorted()).toEqual([
+    "How large is a boat?",
     "Small.",
     "To ask, <b>if</b> anybody has voted.",
   ]);
-  await (await stepList(page)).getByText("All done").waitFor();
+  await button(/^Discussion ?, done/).waitFor();
+});
+
+test("links, notes and search results in the guide's former discussion select their point", async () => {
+  const text = lighthouseText
+    .replace("## Discussion\n", "## Discussion\n\nWe met on the pier.\n")
+    .replace("keeper knows the hour.\n:::", "keeper knows the hour.[^log]\n\n[^log]: The log of 1902.\n:::");
+  const { page, call } = await openSession(sessionFrom(text), {
+    notes: [noteOf("n-1", "Which hour?", onPassage("So that the next keeper knows"))],
+  });
+  expect(await page.locator("#section-discussion").isVisible()).toBe(false);
+  const block = Number(await page.locator(".point .claim").last().getAttribute("data-block"));
+  const selected = page.locator(".think-point[aria-current]");
+  for (const [go, words] of [
+    [() => call("reveal", { anchor: otherPoint }), "Who trims the wick?"],
+    [() => call("reveal", { anchor: "section-discussion" }), "Why keep a ledger?"],
+    [() => call("showWords", { block, words: ["wick"] }), "Who trims the wick?"],
+    [() => call("showNote", { id: "n-1" }), "Which hour?"],
+  ] as const) {
+    await go();
+    await selected.getByText(words).waitFor();
+    await call("travel", { direction: "back" });
+    await page.locator(".to-guide[aria-current]").waitFor();
+  }
+  await openRow(page, "point 1");
+  await page.locator("#path").getByText("We met on the pier.").waitFor();
+  await selected.getByText("Sources").click();
+  await selected.getByText("The log of 1902.", { exact: true }).waitFor();
 });
 
 test("the brief sends a question with its passage, and exports all but private notes", async () => {
@@ -156,7 +192,7 @@ test("the brief sends a question with its passage, and exports all but private n
   });
   expect([exported, await page.locator(":focus").textContent()]).toEqual([[], "Ask again"]);
   await page.getByText("leaves out 1 private note").waitFor();
-  await page.keyboard.press("Control+Enter");
+  await button("Export…").click();
   await eventually(() => JSON.stringify(exported)).toMatch(
     /My questions.*key database.*From Summer 2021.*ten seeks.*What to remember/,
   );
@@ -183,13 +219,13 @@ test("without a guide, each check has its own part of the paper, and the brief g
     [/^What the authors say.*A relay.*highlighted“A move has three stages”$/, "Relay them."],
     [/^Figures in.*Figure 2.*highlighted“compares the latency of Slipway”$/, "Only one shard."],
   ] as const) {
-    await page.locator(".split-stage", { hasText: beside }).waitFor();
+    await page.locator(".beside", { hasText: beside }).waitFor();
     await page.getByRole("textbox", { name: "My answer" }).fill(answer);
     if (answer === "Only one shard.") await page.getByRole("checkbox", { name: "bring this up" }).check();
     await page.getByRole("button", { name: /^Next/ }).click();
   }
   await eventually(() => page.locator(".brief").textContent()).toMatch(
-    /My questions“compares.*§3, p\. 1Is this fair.*Still unsure.*Only one shard.*My answers.*Moves block.*Relay them.*My notes“A move.*§2.*without a pause/s,
+    /My questions§3, p\. 1 “compares.*Is this fair.*Still unsure.*Only one shard.*On the paper§2.*“A move.*On the discussion.*Moves block.*Relay them.*without a pause/s,
   );
   await expectAccessible(page, "brief-no-guide");
   await page.getByRole("button", { name: "Read this with a group" }).click();
@@ -264,19 +300,19 @@ It can vote twice.
 :::
 `;
   const { page, button } = await openAt(sessionFrom(source), "check", { viewport: { width: 1280, height: 720 } });
-  const side = page.locator(".split-stage");
+  const side = page.locator(".beside");
   const stepShown = async () => Number(await side.locator(".stage-picture").getAttribute("data-step"));
   await step("a run that waits plays on after the answer", async () => {
     await side.locator(".stage-caption").getByText("S1 crashes").waitFor();
     expect(await side.innerText()).toMatch(/^S2 has stored it/);
     const waitsAt = await stepShown();
-    await button("Show the answer").click();
+    await button("Show our answer").click();
     await eventually(stepShown).toBe(waitsAt + 3);
     expect(await side.innerText()).not.toContain("S2 has stored it");
   });
   await step("a point's link gives its run a headline", async () => {
-    await button("Next: the discussion").click();
-    await side.getByText("two leaders at once").waitFor();
+    await openRow(page, "point 1");
+    await side.getByText("Two leaders at once", { exact: true }).waitFor();
     await side.locator("svg.scene").waitFor();
   });
 });
@@ -309,7 +345,6 @@ And when?
     page
       .locator(selector)
       .evaluateAll((all) => all.map((each) => getComputedStyle(each).backgroundImage.includes("gradient")));
-  await eventually(() => hatched("#think-question")).toEqual([true]);
-  await page.locator("#path").getByRole("button", { name: /^Skip/ }).first().click();
-  await eventually(() => hatched(".think-point")).toEqual([false, true, true]);
+  await eventually(() => hatched("#think-question-1")).toEqual([true]);
+  await eventually(() => hatched(".think-point > .think-claim > p")).toEqual([false, true, true]);
 });

@@ -36,7 +36,7 @@ test("a week opens at its chapter of the book, and has only that chapter's secti
   await textIsRead(page);
   expect(await isInView(line(page, "Chapter 5. Replication"))).toBe(true);
   await page.locator(".path-bar").getByRole("button", { name: "Done with §5.1" }).waitFor();
-  expect(await page.locator(".path-track > [aria-current]").textContent()).toBe("The chapter 1 of 2");
+  expect(await page.locator(".path-track > [aria-current]").textContent()).toBe("Chapter");
   await select(page, "case 5001");
   await page.getByRole("button", { name: "Highlight" }).click();
   await eventually(() => highlighted(page)).toHaveLength(1);

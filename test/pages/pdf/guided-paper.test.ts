@@ -2,7 +2,7 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { eventually } from "../../e2e/panels";
-import { openOverview, openStep } from "../../e2e/path-bar";
+import { openOverview, openSection } from "../../e2e/path-bar";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import {
@@ -93,37 +93,37 @@ async function expectSpaceToRead(page: Page, ready: ".slices" | ".shifted"): Pro
 
 test("a plan is read in a panel of any size, with notes beside it", async () => {
   const { page, call, editor } = await openGuided({ viewport: { width: 700, height: 600 }, notes: [onGuide] });
-  const returnTo = async (section: RegExp, width: number, height: number): Promise<void> => {
+  const returnTo = async (section: string, width: number, height: number): Promise<void> => {
     await openOverview(page);
     await page.setViewportSize({ width, height });
-    await openStep(page, section);
+    await openSection(page, section);
     await editor.settled();
   };
 
   await step("Space reads through a stream", () => expectSpaceToRead(page, ".slices"));
 
   await step("Space reads through whole pages", async () => {
-    await returnTo(/§1/, 1392, 600);
+    await returnTo("1", 1392, 600);
     await expectSpaceToRead(page, ".shifted");
   });
 
   await step("a return to a section in a narrower panel shows the column that holds it", async () => {
     // Reading with Space has left the view inside §2.1, where a return would resume.
-    await returnTo(/§1/, 1392, 812);
-    await openStep(page, /§2\.1/);
+    await returnTo("1", 1392, 812);
+    await openSection(page, "2.1");
     await editor.settled();
     await openOverview(page);
     await page.setViewportSize({ width: 700, height: 450 });
-    await openStep(page, /§2\.1/);
+    await openSection(page, "2.1");
     await eventually(() => isStream(page)).toBe(true);
     await eventually(() => isInView(line(page, "2.1 Leases"))).toBe(true);
   });
 
   await step("a note on the guide stands beside the section that its paragraph cites, and no other", async () => {
     const card = page.getByRole("list", { name: "My notes on the guide" }).getByText(onGuide.body);
-    await returnTo(/§3/, 1392, 812);
+    await returnTo("3", 1392, 812);
     await card.waitFor();
-    await returnTo(/§2\.1/, 1392, 812);
+    await returnTo("2.1", 1392, 812);
     expect(await card.count()).toBe(0);
   });
 
@@ -142,7 +142,7 @@ test("a plan is read in a panel of any size, with notes beside it", async () => 
   });
 
   await step("a note is level with its passage, and becomes a pin where there is no room", async () => {
-    await returnTo(/§1/, 1392, 1100);
+    await returnTo("1", 1392, 1100);
     await select(page, "2.1 Leases");
     await call("compose", { kind: "note" });
     await page.getByRole("textbox", { name: "Note on this passage" }).fill("For how long?");
@@ -158,7 +158,7 @@ test("a plan is read in a panel of any size, with notes beside it", async () => 
   });
 
   await step("the text is at least 14 px beside a simulation", async () => {
-    await returnTo(/§1/, 1392, 812);
+    await returnTo("1", 1392, 812);
     await playInMargin(page, { lab: "paxos" });
     await eventually(() => isStream(page)).toBe(true);
     expect(await textSize(page)).toBeGreaterThanOrEqual(14);

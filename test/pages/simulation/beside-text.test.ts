@@ -1,8 +1,8 @@
 // A simulation that is opened while a session is showing.
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { openPart, openPoint } from "../../e2e/path-bar";
 import { eventually, nodes, simulationBeside, standing } from "../../e2e/panels";
-import { openStep } from "../../e2e/path-bar";
 import { runAxe } from "../../editor/axe";
 import { takePicture } from "../../editor/picture";
 import { step } from "../../editor/step";
@@ -96,16 +96,17 @@ test("a simulation takes the picture's half of the guide, until it is closed", a
   });
 });
 
-test("a link stays where it was clicked, and an answer brings the guide's picture back", async () => {
+test("a point stays where it is while its run opens, and an answer brings the guide's picture back", async () => {
   const path = { isOpen: true, done: [], at: "discuss" };
   const { page, window } = await openSession(shipped(3), { viewport, path });
-  for (let count = 0; count < 4; count++) await page.getByRole("button", { name: "Show the answer" }).first().click();
-  const link = page.locator(".think-record").getByRole("link", { name: /cools slowly/ });
-  await link.scrollIntoViewIfNeeded();
-  const before = (await link.boundingBox())!.y;
-  await link.click();
+  const point = await openPoint(page, "s3.optimization.4");
+  const before = (await point.boundingBox())!.y;
+  await page
+    .locator(".beside")
+    .getByRole("link", { name: /cools slowly/ })
+    .click();
   await simulationBeside(page).locator(".study").waitFor();
-  expect(Math.abs((await link.boundingBox())!.y - before)).toBeLessThan(3);
+  expect(Math.abs((await point.boundingBox())!.y - before)).toBeLessThan(3);
   await window.inHost(() => window.execute("idsrg.openGuide"));
   await page.locator(".prediction [data-choice] button").first().click();
   await simulationBeside(page).waitFor({ state: "detached" });
@@ -130,18 +131,17 @@ test("it stays beside each part of the session, and above the text in a narrow w
   const { page, window } = await openSession(shipped(2), { viewport });
   await window.inHost(() => window.execute("idsrg.runSimulation.paxos"));
   for (const [name, text] of [
-    [/^The paper/, ".paper-plan > .split-text"],
-    [/^Think it over: question 1/, ".think > .split-text"],
-    [/the discussion/, ".think-record > .split-text"],
-    [/^My brief/, ".brief-sheet"],
+    ["Paper", ".paper-plan > .split-text"],
+    ["Discussion", ".think > .column-text"],
+    ["Notes", ".brief > .column-text"],
   ] as const) {
-    await openStep(page, name);
+    await openPart(page, name);
     await expectBeside(page, page.locator(text));
     await takePicture(page, `beside-${text.slice(1).split(" ")[0]}`);
   }
   await page.setViewportSize({ width: 440, height: 800 });
   const pane = (await simulationBeside(page).boundingBox())!;
-  expect((await page.locator(".brief-sheet").boundingBox())!.y).toBeGreaterThanOrEqual(pane.y + pane.height - 1);
+  expect((await page.locator(".brief").boundingBox())!.y).toBeGreaterThanOrEqual(pane.y + pane.height - 1);
   await takePicture(page, "beside-narrow");
   expect(window.tabs).toHaveLength(1);
 });

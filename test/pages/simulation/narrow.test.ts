@@ -1,7 +1,8 @@
 // In a narrow panel, content stays visible and the page never scrolls horizontally.
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually, everyTool, showDiagram, sidePanel, tool, unfoldDiscussion } from "../../e2e/panels";
+import { openOverview, openPoint } from "../../e2e/path-bar";
+import { eventually, everyTool, showDiagram, sidePanel, tool } from "../../e2e/panels";
 import { openLab, shot } from "../lab-page";
 import { openSession, shipped } from "../session-page";
 
@@ -55,7 +56,7 @@ test("a table shows all its columns at 271 pixels", async () => {
 
 test("a session does not scroll sideways at any breakpoint, with a note editor or with a table that is too wide", async () => {
   const { page } = await openSession(shipped(2), { viewport: size });
-  await unfoldDiscussion(page);
+  await openPoint(page, "s2.log.3");
   await page.getByRole("button", { name: "Add note on point s2.log.3" }).click();
   await page.getByRole("textbox", { name: "Note on this point" }).waitFor();
   for (const width of [960, 700, 480, 340].flatMap((breakpoint) => [breakpoint, breakpoint - 1])) {
@@ -63,6 +64,7 @@ test("a session does not scroll sideways at any breakpoint, with a note editor o
     await eventually(() => tooWide(page.mainFrame()), `${width} px`).toBe(0);
   }
   await page.setViewportSize(size);
+  await openOverview(page);
   await page.locator("details:has(td)").evaluateAll((folds) => folds.forEach((one) => one.setAttribute("open", "")));
   const cell = page.locator("td:visible").first();
   await cell.evaluate((element) => element.append("Unbreakable".repeat(10)));

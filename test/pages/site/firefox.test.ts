@@ -60,7 +60,7 @@ test.runIf(isFirefoxAvailable())("in Firefox, a member reads, plays, annotates, 
   });
 
   await step("a member's own PDF keeps a note, and Back returns to the guide", async () => {
-    await press(/^The paper/);
+    await press(/^Paper/);
     const [chooser] = await Promise.all([page.waitForFileChooser(), press(/Read your copy here/)]);
     await chooser.accept([join(project.root, "mine.pdf")]);
     const heading = await shown('[aria-busy="false"] .textLayer span::-p-text(Introduction)').waitHandle();

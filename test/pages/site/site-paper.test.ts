@@ -23,7 +23,7 @@ import { relayPdf } from "../../papers/relay";
 import { siteProject } from "../../site-project";
 import { highlighted, line, printed, select } from "../paper-parts";
 import { accessibilityOf, phone } from "./site-parts";
-import { openStep } from "../../e2e/path-bar";
+import { openPart, openRow } from "../../e2e/path-bar";
 
 const project = siteProject();
 let preview: PreviewServer;
@@ -99,7 +99,7 @@ test("the article becomes the viewer once a member chooses their copy, which sta
   const [stage, bar] = await Promise.all([".guide-stage", ".path-bar"].map((part) => page.locator(part).boundingBox()));
   expect(stage!.y + stage!.height).toBeLessThanOrEqual(bar!.y + 1);
   expect(await accessibilityOf(page)).toEqual([]);
-  await openStep(page, /^The paper/);
+  await openPart(page, "Paper");
   await choose(page, Buffer.from("<html>Sign in</html>"));
   await page.getByText("mine.pdf is not a PDF.").waitFor();
   expect(hasViewer()).toBe(false);
@@ -126,7 +126,7 @@ test("the article becomes the viewer once a member chooses their copy, which sta
   ]);
   expect(readFileSync(await download.path(), "latin1")).toMatch(/^%PDF-/);
   await page.goto(`${preview.url}guides/summer-2021/s3.html#/path`);
-  await openStep(page, /^The paper/);
+  await openPart(page, "Paper");
   await page.locator(".read-paper").getByText("Who rows?").first().waitFor({ state: "attached" });
 });
 
@@ -220,7 +220,7 @@ test("with only the link and a phone, a member prepares, sees the agenda and ask
   const tap = (name: string | RegExp): Promise<void> => page.getByRole("button", { name }).first().tap();
   await page.getByRole("link", { name: "Prepare with the guide" }).tap();
   await page.locator(".guide-stage .stage-frame svg").first().waitFor();
-  await openStep(page, /^The paper/);
+  await openPart(page, "Paper");
   await page.locator(".read-get").waitFor();
   await takePicture(page, "site-phone-article");
   expect(await accessibilityOf(page)).toEqual([]);
@@ -235,10 +235,10 @@ test("with only the link and a phone, a member prepares, sees the agenda and ask
   await takePicture(page, "site-phone-ask");
   await tap("Copy and open the channel");
   await page.getByText("Copied for the channel").waitFor();
-  await openStep(page, "Think it over");
-  await openStep(page, "Think it over: the discussion");
+  await openPart(page, "Discussion");
+  await openRow(page, "point 1");
   await page.locator(".path-body").getByText(question.text).waitFor();
-  await tap("Next: my brief");
+  await openPart(page, "Notes");
   await page.locator(".brief").getByText("Who backs up the keys?").waitFor();
   expect(await opened.jsonValue()).toEqual(["https://chat.example/archives/C0PAPERS"]);
   expect(parsePastedMessages((await copied.jsonValue()).join())).toMatchObject([

@@ -11,7 +11,7 @@ import { WAIT_MS } from "../../editor/timeouts";
 import { expectReleasedWork, releasedFolder, releasedText } from "../../released/samples";
 import { siteProject } from "../../site-project";
 import { eventually } from "../../e2e/panels";
-import { openOverview, openStep, stepList } from "../../e2e/path-bar";
+import { openOverview, openPart, openRow } from "../../e2e/path-bar";
 
 const { root, season, out } = siteProject();
 let preview: PreviewServer;
@@ -62,13 +62,14 @@ test("a group's session and its paper's guide share their progress and notes, in
     "idsrg /club/sessions/spring/consensus.html notes": JSON.stringify([{ ...aside, created: "", modified: "" }]),
   });
   const session = await open("sessions/spring/consensus.html#/path");
-  await (await stepList(session)).getByRole("button", { name: /§5\.2.*, done/ }).waitFor();
+  await openPart(session, "Paper");
+  await session.getByRole("heading", { name: /§5\.2.*done/ }).waitFor();
 
   const guide = await open("guides/classics/raft.html#/path");
-  await openStep(guide, "Think it over: question 1");
+  await openRow(guide, "question 1");
   await guide.getByRole("textbox", { name: "My answer" }).fill("A majority is not enough.");
-  await guide.getByRole("button", { name: "Show the answer" }).press("Enter");
-  await openStep(session, "Think it over: question 1, done");
+  await guide.getByRole("button", { name: "Show our answer" }).press("Enter");
+  await openRow(session, "question 1, done");
   await eventually(() => session.getByRole("textbox", { name: "My answer" }).inputValue()).toBe(
     "A majority is not enough.",
   );

@@ -25,7 +25,7 @@ import {
   simulationIn,
   smallControls,
 } from "./site-parts";
-import { currentPart, openOverview, openStep, stepList } from "../../e2e/path-bar";
+import { currentPart, openOverview, openPart, openRow } from "../../e2e/path-bar";
 
 const project = siteProject();
 let preview: PreviewServer;
@@ -126,8 +126,8 @@ test("a member prepares for the next meeting, and attends it", async () => {
   });
 
   await step("the brief has them, and its question survives a reload and is copied", async () => {
-    await openStep(page, "Think it over: the discussion");
-    await press("Next: my brief");
+    await openRow(page, "point 1");
+    await openPart(page, "Notes");
     for (const text of ["Timeouts are random.", "2099"]) await page.locator(".brief").getByText(text).waitFor();
     await press("Add a question");
     await page.getByRole("textbox", { name: "Your question" }).fill("Why five servers?");
@@ -141,7 +141,7 @@ test("a member prepares for the next meeting, and attends it", async () => {
     expect(await page.evaluate(() => navigator.clipboard.readText())).toMatch(
       /^Question: Why five servers\?[^]*spring\/consensus\.html$/,
     );
-    expect(await downloaded("Export my brief")).toMatch(/2099.*Why five servers\?.*Timeouts are random/s);
+    expect(await downloaded("Export…")).toMatch(/2099.*Why five servers\?.*Timeouts are random/s);
   });
 
   await step("the notes have survived too, and are exported with the member's name", async () => {
@@ -216,11 +216,11 @@ test("a second tab erases no answers, progress, questions or minutes", async () 
 
   await step("the first tab writes while the second is open", async () => {
     await first.goto(preview.url + raft);
-    await openStep(first, "Think it over: question 1");
+    await openRow(first, "question 1");
     await field(first, "My answer").fill("A whole answer");
-    await press(first, "Show the answer");
+    await press(first, "Show our answer");
     await first.getByText("Saved to your notes").waitFor();
-    await openStep(first, "Think it over: question 3");
+    await openRow(first, "question 3");
     await field(first, "My answer").fill("Half an ans");
     await openMeeting(first);
     await press(first, "Begin");
@@ -231,7 +231,7 @@ test("a second tab erases no answers, progress, questions or minutes", async () 
   });
 
   await step("the second tab writes too, and reports a full storage", async () => {
-    await openStep(second, "Think it over: question 1");
+    await openRow(second, "question 1");
     await openMeeting(second);
     await press(second, "Begin");
     await press(second, "Next question");
@@ -259,9 +259,9 @@ test("a second tab erases no answers, progress, questions or minutes", async () 
     await second.goto(`${preview.url}sessions/spring/consensus.html`);
     await eventually(() => field(second, "Add a question").inputValue()).toBe("Half a quest");
     await second.getByRole("link", { name: "Continue the session" }).click();
-    await openStep(second, "Think it over: question 1, done");
+    await openRow(second, "question 1, done");
     await eventually(() => field(second, "My answer").inputValue()).toBe("A whole answer");
-    await openStep(second, "Think it over: question 3");
+    await openRow(second, "question 3");
     await eventually(() => field(second, "My answer").inputValue()).toBe("Half an ans");
   });
 });
@@ -289,7 +289,8 @@ test("on a phone, the schedule, a past session, the library, the gallery and the
     await expectUsable();
     expect(await page.locator(".point").isVisible(), "the agenda already shows it").toBe(false);
     await page.getByRole("link", { name: "Who renews a lease?" }).click();
-    await page.locator(".point").getByRole("button", { name: "Add note" }).waitFor();
+    await page.locator(".think-point[aria-current]").getByRole("button", { name: "Add note" }).waitFor();
+    await openOverview(page);
   });
 
   await step("the library fits", async () => {
@@ -353,7 +354,6 @@ test("on a phone, a guide is accessible and its controls are large enough", asyn
 
 test("on a phone, a session leads from its guide to its brief, and a reload returns to the same place", async () => {
   const { page } = await open(`sessions/spring/own.html#${pathFragment}`, phone);
-  const press = (label: string): Promise<void> => page.locator(".path-forward", { hasText: label }).press("Enter");
   const expectUsable = async (screen: string): Promise<void> => {
     await takePicture(page, `site-path-${screen}`);
     expect(await accessibilityOf(page), screen).toEqual([]);
@@ -372,20 +372,14 @@ test("on a phone, a session leads from its guide to its brief, and a reload retu
   });
 
   await step("an answer survives a reload, and is compared with the guide's", async () => {
-    const rows = (await stepList(page)).getByRole("button");
-    expect(await rows.allTextContents()).toEqual([
-      expect.stringMatching(/^The guide/),
-      "The paper",
-      "Think it over",
-      "My brief",
-    ]);
+    const rows = page.locator(".path-track").getByRole("button");
+    expect(await rows.allTextContents()).toEqual([expect.stringMatching(/^Guide/), "Paper", "Discussion", "Notes"]);
     expect(await smallControls(page)).toEqual([]);
-    await openStep(page, "Think it over");
-    await openStep(page, "Think it over: question 1");
+    await openRow(page, "question 1");
     await page.getByRole("textbox", { name: "My answer" }).fill("Propose <y>.");
     await page.reload();
-    await page.getByRole("button", { name: "Show the answer" }).tap();
-    await page.getByText("The guide’s answer").waitFor();
+    await page.getByRole("button", { name: "Show our answer" }).tap();
+    await page.getByText("Our answer", { exact: true }).waitFor();
     const [answer, bar] = await Promise.all(
       [".think-answer", ".path-bar"].map((part) => page.locator(part).boundingBox()),
     );
@@ -395,11 +389,11 @@ test("on a phone, a session leads from its guide to its brief, and a reload retu
   });
 
   await step("the discussion and the brief follow", async () => {
-    await openStep(page, "Think it over: the discussion");
+    await openRow(page, "point 1");
     await page.locator(".think-point").first().waitFor();
     await expectUsable("discussion");
 
-    await press("Next: my brief");
+    await openPart(page, "Notes");
     const unsure = page.locator(".brief-entry", { hasText: /^Still unsure.*Propose <y>\./ });
     await unsure.locator(".guide-quote").waitFor();
     await unsure.getByRole("button", { name: "Ask the group" }).click();
@@ -421,26 +415,26 @@ test("each part of a session has a URL, which Back, Forward, a reload and a past
   const atLink = await top();
   await start.press("Enter");
   await eventually(top).toBeGreaterThan(atLink + 100);
-  await expectAt("", "The guide");
+  await expectAt("", "Guide");
   const inGuide = await top();
   await page.locator(".to-read").click();
-  await expectAt("#/read/raft", "The paper");
+  await expectAt("#/read/raft", "Paper");
   await page.locator(".to-check").click();
-  await openStep(page, "Think it over: question 3");
+  await openRow(page, "question 3");
   await page.reload();
-  await expectAt("#/think", "Think it over");
+  await expectAt("#/think", "Discussion");
   await page.locator("[aria-live]", { hasText: "Question 3" }).waitFor({ state: "attached" });
   await page.goBack();
-  await expectAt("#/read/raft", "The paper");
+  await expectAt("#/read/raft", "Paper");
   await page.goBack();
-  await expectAt("", "The guide");
+  await expectAt("", "Guide");
   expect(Math.abs((await top()) - inGuide)).toBeLessThan(30);
   await page.goBack();
   await eventually(top).toBe(atLink);
   for (const _ of [1, 2]) await page.goForward();
-  await expectAt("#/read/raft", "The paper");
+  await expectAt("#/read/raft", "Paper");
   await page.goto(`${preview.url}sessions/spring/consensus.html?pasted#/brief`);
-  await expectAt("#/brief", "My brief");
+  await expectAt("#/brief", "Notes");
 });
 
 test("Back returns from a heading in the contents, and from a turn, to the reader's place", async () => {
@@ -498,7 +492,7 @@ test("a reload resumes “Invent it” by attacking the design so far", async ()
 
 test("Back leaves a meeting through its neutral page", async () => {
   const { page } = await open("sessions/spring/consensus.html#/brief", desktop);
-  await currentPart(page).filter({ hasText: "My brief" }).waitFor();
+  await currentPart(page).filter({ hasText: "Notes" }).waitFor();
   await page.evaluate(() => location.assign("#/meeting"));
   const meeting = page.getByRole("region", { name: "Meeting" });
   await meeting.getByRole("button", { name: "Begin" }).waitFor();
@@ -515,7 +509,7 @@ test("without sight or a mouse, a reader hears a scene in the guide's names, and
   await page.keyboard.press("Tab");
   await page.keyboard.press("Enter");
   await page.keyboard.press("Tab");
-  expect(await page.locator(":focus").textContent()).toBe("The paper");
+  expect(await page.locator(":focus").textContent()).toBe("Paper");
   const links = page.locator("[data-cue]").getByRole("link", { name: /^Play/ });
   const names = await links.evaluateAll((all) => all.map((link) => link.ariaLabel));
   expect([names.length > 5, new Set(names).size]).toEqual([true, names.length]);

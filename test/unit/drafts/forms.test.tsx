@@ -11,6 +11,7 @@ import { NewQuestion } from "../../../src/webview/path/brief/ask-form";
 import { BriefEntry } from "../../../src/webview/path/brief/brief-entry";
 import { StrayDrafts } from "../../../src/webview/path/brief/stray-drafts";
 import { createStore } from "../../../src/webview/platform/store";
+import { askKey } from "../../../src/webview/path/step-props";
 import { browserNotes } from "../../../src/webview/site/browser-notes";
 import type { Note } from "../../../src/wire/note";
 import { MemoryStorage, openTab } from "./memory-storage";
@@ -49,7 +50,7 @@ function openPath() {
   const group = { name: "the club", ask: "club@example.org", canAddToAgenda: true, member: "Noor" };
   const sendQuestion = vi.fn(async (_: object) => ({ outcome: "" }));
   const call = (method: string, params: object) => ({ sendQuestion })[method]!(params);
-  const host = { drafts, notes, call, group: async () => group };
+  const host = { drafts, notes, call, notesView: {}, group: async () => group };
   const props = { host, group, path: { session: "" } } as unknown as Parameters<typeof BriefEntry>[0];
   return { ...host, sendQuestion, disk, saved, props, bodies: () => saved.all().map((each) => each.body) };
 }
@@ -114,14 +115,14 @@ describe("a question in the brief", () => {
 
 it("a new question that was sent, but could not join the notes, is offered until it has", async () => {
   const { props, drafts, disk, bodies } = openPath();
+  void drafts.put({ type: "question", key: askKey(), text: "" });
   const { press, fill, text } = renderForm(drafts, () => (
     <>
-      <NewQuestion {...props} isOffered />
+      <NewQuestion {...props} />
       <StrayDrafts {...props} brief={{ open: [], answers: [], notes: [] }} />
     </>
   ));
   disk.setFull(true);
-  await press("Ask the group");
   await fill("Ask", "How?");
   await press("Copy for chat");
   await press("Keep as a note");

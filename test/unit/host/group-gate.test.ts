@@ -279,9 +279,9 @@ describe("an export of the reader's own", () => {
   ])("of a brief does not name %s that is private", async (_, plain, tagged, written) => {
     const files = { [sessionFile]: clubFiles[sessionFile].replace(plain, tagged) };
     const { services, filesWith, settle } = await openClub({ files, user: savingTo(() => "/reader/out/a.html") });
-    await (await openBoats(services)).call("exportBrief", { title: "My brief on SECRET", subtitle: "", lists: [] });
+    await (await openBoats(services)).call("exportBrief", { title: "My notes on SECRET", subtitle: "", lists: [] });
     await settle();
-    expect(["My brief", "SECRET"].map((words) => filesWith(words, "/reader/out"))).toEqual([written, []]);
+    expect(["My notes", "SECRET"].map((words) => filesWith(words, "/reader/out"))).toEqual([written, []]);
   });
 
   it("includes a personal PDF's session, even without notes", async () => {

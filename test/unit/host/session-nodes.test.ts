@@ -19,17 +19,16 @@ const all = rootNodes(catalogue, 0).flatMap(below);
 const outline = (seasons: Catalogue): string =>
   rootNodes(seasons, 0)
     .map((node) => (node.kind === "season" ? `${node.season.name}${node.isHome ? "*" : ""}` : nodeId(node)))
-    .join(" ")
-    .replace(/topic:Consensus .*(?= papers)/, "TOPICS");
+    .join(" ");
 
 it("begins with Start here, and opens only Summer 2021", () => {
-  expect(outline(catalogue)).toBe("?startHere continue ?openLibrary summer-2021* TOPICS papers ?newSession");
+  expect(outline(catalogue)).toBe("?startHere continue summer-2021* library papers ?newSession");
 });
 
 it("lists a group's seasons first, and opens only the one with the next meeting", () => {
   const empty = { ...groupSeasonEntry([]), name: "empty", folder: "file:///empty" };
   expect(outline([...catalogue, empty, groupSeasonEntry([groupFile(1, ["Boats"])])])).toBe(
-    "?startHere continue ?openLibrary empty club* summer-2021 TOPICS papers",
+    "?startHere continue empty club* summer-2021 library papers",
   );
 });
 
@@ -38,22 +37,22 @@ const namesBelow = (node: SidebarNode): string =>
     .slice(1)
     .map((child) => {
       if (child.kind === "reading") return child.reading.id;
-      return child.kind === "lab" ? `lab:${child.lab.id}` : child.kind === "part" && child.part;
+      return child.kind === "lab" ? `lab:${child.lab.id}` : child.kind === "part" ? child.part : child.kind;
     })
     .join(" ");
 
-it("lists a session's guide, each reading, the discussion, the questions, the brief and then its simulations", () => {
+it("repeats a session's bar, and then lists its simulations and related readings", () => {
   const names = namesBelow({ kind: "session", entry: findSession(catalogue, "s3")! });
-  expect(names).toMatch(/^guide muralidhar-f4 lu-existential santry-elephant discuss check ready( lab:\S+)+$/);
+  expect(names).toMatch(/^guide muralidhar-f4 check ready lab:f4 moreLabs( lab:\S+)+ lu-existential santry-elephant$/);
   expect(names).toMatch(/lab:existential lab:elephant/);
 });
 
 it("lists both of Session 4's papers and its talks, but only one of the papers under a topic", () => {
   expect(namesBelow({ kind: "session", entry: findSession(catalogue, "s4")! })).toMatch(
-    /^guide lamport\S* corbett-spanner se-radio-howard kleppmann-spanner discuss/,
+    /^guide lamport\S* corbett-spanner check ready .* se-radio-howard kleppmann-spanner$/,
   );
   const spanner = all.find((node) => node.kind === "session" && node.paper?.reading.id === "corbett-spanner")!;
-  expect(namesBelow(spanner)).toMatch(/^guide corbett-spanner se-radio-howard/);
+  expect(namesBelow(spanner)).toMatch(/^guide corbett-spanner check/);
 });
 
 it("has the same rows, whatever the reader has begun", () => {
@@ -64,18 +63,17 @@ it("has the same rows, whatever the reader has begun", () => {
 it("opens a part where the reader left it, and the guide without losing that place", () => {
   const { session } = findSession(catalogue, "raft")!;
   const [first, second] = outlineSteps(session).filter(({ part }) => part === "check");
-  const before = { isOpen: false, done: [first!.id] };
+  const before = { isOpen: false, done: [first!.id], at: "ready", worked: second!.id };
   const opened = withStepsOpen(before, stepsOfPart(session, before, "check"));
   expect(opened).toMatchObject({ isOpen: true, at: second!.id });
   expect(withStepsOpen(opened, stepsOfPart(session, opened, "guide"))).toMatchObject({ isOpen: false, at: second!.id });
 });
 
-it("leads from the discussion to the questions, and has no steps for a related paper", () => {
+it("opens the discussion on the group's points, and has no steps for a related paper", () => {
   const { session } = findSession(catalogue, "s3")!;
   const start = { isOpen: false, done: [] };
-  const discussing = withStepsOpen(start, stepsOfPart(session, start, "discuss"));
+  const discussing = withStepsOpen(start, stepsOfPart(session, start, "check"));
   expect(discussing).toMatchObject({ isOpen: true, at: "discuss" });
-  expect(withStepsOpen(discussing, stepsOfPart(session, discussing, "check")).at).toMatch(/^check:/);
   expect(stepsOfReading(session, start, "santry-elephant")).toEqual([]);
 });
 

@@ -1,25 +1,12 @@
-// Widens a session's page by closing one of the editor's side bars.
+// Widens a session's page by closing the secondary side bar, which a new installation opens for Chat.
 import * as vscode from "vscode";
-import type { pathEditorContract } from "../../../wire/path";
-import type { RpcParams } from "../../../wire/rpc";
+import type { StateStore } from "../../library/progress";
 
-type Need = RpcParams<typeof pathEditorContract, "makeRoom">["need"];
+const closedKey = "idsrg.hasClosedSecondarySideBar";
 
-export class RoomMaker {
-  #hasClosedChat = false;
-
-  /**
-   * Only a PDF may close the sidebar, which holds the sessions. A picture closes the secondary side bar, which a new
-   * installation opens for Chat, but only once, so that it stays open for a reader who wants it.
-   */
-  make(need: Need, isFileTab: boolean): void {
-    if (need === "picture") {
-      if (!this.#hasClosedChat) void vscode.commands.executeCommand("workbench.action.closeAuxiliaryBar");
-      this.#hasClosedChat = true;
-      return;
-    }
-    // Someone who clicks through files still needs the Explorer.
-    if (need === "paper and simulation" || !isFileTab)
-      void vscode.commands.executeCommand("workbench.action.closeSidebar");
-  }
+/** Acts once in a profile's lifetime, so that the bar stays open for a reader who reopens it. */
+export async function makeRoom(profile: StateStore): Promise<void> {
+  if (profile.get(closedKey)) return;
+  await profile.update(closedKey, true);
+  await vscode.commands.executeCommand("workbench.action.closeAuxiliaryBar");
 }

@@ -30,7 +30,7 @@ import { meetingHandlers } from "./meeting-handlers";
 import { localFileHandlers } from "./local-files";
 import { type NoteLinkDependencies, noteLinkHandlers } from "./note-link-handlers";
 import { pathHandlers } from "./path-handlers";
-import type { RoomMaker } from "./make-room";
+import { makeRoom } from "./make-room";
 import { relayToSimulationHost } from "./simulation-relay";
 import type { LabHandlerDependencies } from "../simulation/lab-handlers";
 import { RealProgramRunner } from "../simulation/real-programs";
@@ -57,7 +57,6 @@ export interface ReaderPanelDependencies extends AskDependencies, PaperDependenc
   readonly context: vscode.ExtensionContext;
   readonly covers: Covers;
   readonly userLabs: UserLabs;
-  readonly room: RoomMaker;
   /** Returns the services for the simulation beside the text. They are created after the sessions'. */
   labServices(): LabHandlerDependencies;
   /** Opens a reading, by default from the session `origin`. */
@@ -368,7 +367,7 @@ export class ReaderPanel {
   }
 
   #handlers(): RpcHandlers<typeof readerHostContract> {
-    const { userLabs, progress, openPaper, openSession, panelHistory, linkBase, room, log } = this.#dependencies;
+    const { userLabs, progress, openPaper, openSession, panelHistory, linkBase, log } = this.#dependencies;
     const programs = new RealProgramRunner();
     this.panel.onDidDispose(() => programs.close());
     return {
@@ -395,9 +394,9 @@ export class ReaderPanel {
       },
       ...pathHandlers(this.#dependencies, () => this.#entry),
       ...winsHandlers(this.#dependencies.context.globalState),
-      makeRoom: ({ need }) => {
+      makeRoom: async () => {
         // A preview beside its source leaves the layout alone.
-        if (this.panel.active) room.make(need, this.tab.file !== undefined);
+        if (this.panel.active) await makeRoom(this.#dependencies.context.globalState);
       },
       relay: (request) =>
         relayToSimulationHost(

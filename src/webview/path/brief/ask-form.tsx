@@ -12,7 +12,6 @@ import { useStore } from "../../platform/store";
 import { announce } from "../../ui/status";
 import { useLoaded } from "../../ui/use-loaded";
 import { askKey, type PathHost, type StepProps } from "../step-props";
-import { TextAction } from "../text-action";
 import { DraftForm } from "./draft-form";
 import { withSection } from "./with-section";
 
@@ -101,12 +100,8 @@ export async function addNote(
   await host.notes.write({ kind: "add", note: { id, kind, done: false, target: { session: path.session }, body } });
 }
 
-/** Asks a question that is not among the reader's notes yet. Once sent, it joins their brief. */
-export function NewQuestion({
-  group,
-  isOffered,
-  ...props
-}: StepProps<PathStep> & { readonly group: Group; readonly isOffered: boolean }): JSX.Element {
+/** Asks a question that is not among the reader's notes yet. Once sent, it joins them. */
+export function NewQuestion({ group, ...props }: StepProps<PathStep> & { readonly group: Group }): JSX.Element {
   const { host, openQuestion } = props;
   const { drafts } = host;
   useStore(drafts);
@@ -133,12 +128,9 @@ export function NewQuestion({
           onSent={keep}
         />
       )}
-      {!draft && isOffered && (
+      {!draft && route && (
         <p class="brief-actions">
-          <TextAction icon="plus" onClick={() => void drafts.put({ type: "question", key: askKey(), text: "" })}>
-            Ask the group
-          </TextAction>
-          {route && <Receipt route={route} group={group} />}
+          <Receipt route={route} group={group} />
         </p>
       )}
     </div>

@@ -1,18 +1,21 @@
-// One answer, note or question in the brief, with its passage and what the reader can do with it.
+// One answer, note or question on the Notes screen, with its passage and what the reader can do with it.
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { shadingIf } from "../../../reading/markdown/shading-plugin";
 import { colourOf } from "../../../reading/notes/annotation-list";
 import { isUnresolved } from "../../../reading/notes/note";
 import { type BriefItem, isWithheld, questionOf } from "../../../reading/path/brief";
-import type { ReadyStep } from "../../../reading/path/path";
+import type { ReadStep, ReadyStep } from "../../../reading/path/path";
 import { withStepOpen } from "../../../reading/path/progress";
 import type { Group } from "../../../wire/meeting";
 import type { Note } from "../../../wire/note";
-import { NoteBody } from "../../notes/note-body";
 import { withPublicText } from "../../platform/load-privacy-filter";
 import { Button } from "../../ui/button";
 import { announceFailure } from "../../ui/status";
+import { Alert } from "../../ui/alert";
+import { AnswerField } from "../answer-field";
+import { EditableNote } from "../read/editable-note";
+import { useAnswer } from "../use-answer";
 import { AreaPicture } from "../area-picture";
 import { answerTo } from "../guide-excerpt";
 import { askKey, rendered, type StepProps } from "../step-props";
@@ -37,21 +40,46 @@ export function BriefEntry(props: Props): JSX.Element {
       {heading && <p class="path-meta">{heading}</p>}
       {note && paper && <AreaPicture {...{ paper, note }} />}
       {note && place && (
-        <p>
+        <p class="brief-source">
+          <Button variant="link" class="in-sentence" onClick={() => host.showNote(note)}>
+            {place}
+          </Button>{" "}
           {passage && (
             <span
               class={colour ? `path-passage marked colour-${colour}` : "path-passage"}
               title={colour && `Highlighted in ${colour}`}
             >{`“${passage}”`}</span>
-          )}{" "}
-          <Button variant="link" class="in-sentence" onClick={() => host.showNote(note)}>
-            {place}
-          </Button>
+          )}
         </p>
       )}
-      {text && <div class="brief-mine">{!prompt && note?.html ? <NoteBody html={note.html} /> : <p>{text}</p>}</div>}
+      {prompt?.part === "read" ? (
+        <SectionNote {...props} step={prompt} />
+      ) : note && !prompt ? (
+        <EditableNote
+          note={note}
+          location={{ kind: "session" }}
+          lost={undefined}
+          service={host.notes}
+          view={host.notesView}
+          list="notes"
+          showPassage={() => host.showNote(note)}
+        />
+      ) : (
+        text && <p class="brief-mine">{text}</p>
+      )}
       <Actions {...props} />
     </li>
+  );
+}
+
+/** A note on a whole section has no passage to stand under, so it is edited here. */
+function SectionNote(props: StepProps<ReadStep>): JSX.Element {
+  const state = useAnswer(props, questionOf(props.step));
+  return (
+    <div class="writing-card">
+      <AnswerField state={state} aria-label={`My notes on ${props.step.name}`} placeholder={undefined} />
+      <Alert kind="banner" text={state.error} />
+    </div>
   );
 }
 
@@ -104,7 +132,6 @@ function Actions({ item: { note, prompt, passage, text }, place, group, host, up
   const edit = (): void => {
     if (prompt?.part === "discuss") host.openQuestion(prompt.id);
     else if (prompt?.part === "check") update((before) => withStepOpen(before, prompt.id));
-    else if (note) host.showNote(note);
   };
   return (
     <>
@@ -130,10 +157,10 @@ function Actions({ item: { note, prompt, passage, text }, place, group, host, up
         )}
         {guideHtml && (
           <TextAction aria-expanded={showsGuide} onClick={() => setShowsGuide(!showsGuide)}>
-            The guide’s answer
+            {prompt?.part === "discuss" ? "Our view" : "Our answer"}
           </TextAction>
         )}
-        {(!passage || text !== "") && (note || prompt?.part !== "read") && <TextAction onClick={edit}>Edit</TextAction>}
+        {prompt && prompt.part !== "read" && <TextAction onClick={edit}>Edit</TextAction>}
         {note?.origin && <span>{`From ${note.origin}`}</span>}
       </p>
       {showsGuide && guideHtml && <p class="guide-quote" {...rendered(guideHtml)} />}

@@ -1,4 +1,4 @@
-// The diagram in the brief: the outcome of the reader's first prediction, or else the session's picture.
+// The diagram beside Notes: the outcome of the reader's first prediction, or else the session's picture.
 import type { JSX } from "preact";
 import type { Path } from "../../../reading/path/path";
 import { castsFor, labOf } from "../../../reading/scenes/scene";
@@ -8,12 +8,11 @@ import { SceneStill } from "../../stage/scene-still";
 import { useLoaded } from "../../ui/use-loaded";
 import { useSize } from "../../ui/use-size";
 
-/** The stylesheet reserves the same height. */
 export const PICTURE_HEIGHT = 380;
 
 export function KeyPicture({ path, done }: { readonly path: Path; readonly done: readonly string[] }): JSX.Element {
   const { scenes, casts, picture } = path;
-  const [ref, { width }] = useSize<HTMLDivElement>({ width: 400, height: PICTURE_HEIGHT });
+  const [ref, { width, height }] = useSize<HTMLDivElement>({ width: 400, height: PICTURE_HEIGHT });
   const { value, error } = useLoaded(async () => {
     const outcomes = scenes.filter((_, at) => {
       const prediction = scenes[at - 1]?.prediction;
@@ -28,9 +27,9 @@ export function KeyPicture({ path, done }: { readonly path: Path; readonly done:
   return (
     <div class="still-place" ref={ref}>
       {value?.outcome ? (
-        <SceneStill {...value.outcome} width={width} height={PICTURE_HEIGHT} />
+        <SceneStill {...value.outcome} width={width} height={height} />
       ) : (
-        (error ?? (value && picture && <Cover target={picture} casts={casts} height={PICTURE_HEIGHT} />))
+        (error ?? (value && picture && <Cover target={picture} casts={casts} height={height} />))
       )}
     </div>
   );

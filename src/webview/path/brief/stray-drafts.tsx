@@ -1,5 +1,6 @@
 // Text that the reader typed for a question that has since been deleted, or that is no longer on their path.
 import type { JSX } from "preact";
+import { summaryStep } from "../../../reading/notes/note";
 import type { Brief } from "../../../reading/path/brief";
 import type { ReadyStep } from "../../../reading/path/path";
 import { askKey, type StepProps } from "../step-props";
@@ -9,7 +10,11 @@ import { DraftForm } from "./draft-form";
 export function StrayDrafts({ brief, ...props }: StepProps<ReadyStep> & { readonly brief: Brief }): JSX.Element | null {
   const { drafts } = props.host;
   const items = Object.values(brief).flat();
-  const shown = new Set([askKey(), ...items.flatMap(({ key, note }) => [key, note?.id, askKey(note?.id)])]);
+  const shown = new Set([
+    askKey(),
+    summaryStep,
+    ...items.flatMap(({ key, note }) => [key, note?.id, askKey(note?.id)]),
+  ]);
   const unsent = drafts.all("question").filter(({ key, sent }) => key.startsWith(askKey()) && !sent);
   const strays = [...drafts.all("answer"), ...unsent].filter(({ key, text }) => !shown.has(key) && text.trim() !== "");
   if (strays.length === 0) return null;

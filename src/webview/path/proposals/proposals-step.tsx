@@ -1,4 +1,4 @@
-// "Would this work?" in "Think it over": the reader judges a few changes to the protocol, one at a time.
+// "Would this work?" in "Check yourself": the reader judges a few changes to the protocol, one at a time.
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import type { Lab, LabProposal } from "../../../lab-kit/lab";
@@ -12,12 +12,12 @@ import { ProposalAnswer, quoted } from "../../player/proposals/proposal-text";
 import { useVerdict } from "../../player/proposals/use-verdict";
 import { Alert } from "../../ui/alert";
 import { MenuButton } from "../../ui/menu";
-import { Split } from "../../ui/split";
+import { Beside } from "../../pane/beside";
 import { useLoaded } from "../../ui/use-loaded";
-import { rendered, type StepProps, useForward } from "../step-props";
+import { type StepProps, useForward } from "../step-props";
 import { TextAction } from "../text-action";
 import { Flag } from "../think/answer-card";
-import { questionNumber, skipping } from "../think/question-steps";
+import { passageOf, skipping } from "../think/question-steps";
 import { useAnswer } from "../use-answer";
 import { guessOn, proposalKey, withGuess } from "./guesses";
 import { ProposalRun, ProposalTrial } from "./proposal-stage";
@@ -54,9 +54,14 @@ export function ProposalsStep(props: Props): JSX.Element {
 }
 
 /** If loading fails, the forward button skips the step. */
-function Unloaded({ setForward, error }: Props & { readonly error: string | undefined }): JSX.Element {
+function Unloaded({ setForward, error, host, step }: Props & { readonly error: string | undefined }): JSX.Element {
   useForward(setForward, error === undefined ? { label: "Loading…" } : undefined);
-  return <Alert kind="banner" text={error} />;
+  return (
+    <>
+      <Alert kind="banner" text={error} />
+      <Beside pane={host.pane} passage={passageOf(step)} />
+    </>
+  );
 }
 
 interface OpenProps extends Props {
@@ -76,9 +81,10 @@ function OpenProposal(props: OpenProps): JSX.Element {
   const choose = (answer: Guess): void => {
     if (guess) return;
     setTrying(false);
+    props.host.pane.follow();
     update((before) => withGuess(next < 0 ? withStepDone(before, step.id) : before, reference, answer));
   };
-  const onward = next < 0 ? undefined : { label: "Another one", act: () => open(next) };
+  const onward = next < 0 ? undefined : { label: "Another one", scrolls: true, act: () => open(next) };
   useForward(setForward, guess ? onward : skipping(props));
   const others = offers.map((other, index) => ({
     title: other.proposal.text,
@@ -97,53 +103,59 @@ function OpenProposal(props: OpenProps): JSX.Element {
   );
   const trialLabel = guess ? "Try it yourself" : "Try it first";
   return (
-    <Split class="think" stage={stage}>
-      <p class="eyebrow">
-        {questionNumber(props)}
-        {offers.length > 1 && " · "}
+    <>
+      <div class="think-own">
         {offers.length > 1 && (
-          <MenuButton class="link" label={`Proposal ${offers.indexOf(offer) + 1} of ${offers.length}`} items={others} />
+          <p class="path-meta">
+            <MenuButton
+              class="link"
+              label={`Proposal ${offers.indexOf(offer) + 1} of ${offers.length}`}
+              items={others}
+            />
+          </p>
         )}
-      </p>
-      <h1 {...rendered(step.askHtml)} />
-      <p>{proposal.text}</p>
-      {proposal.instead && (
-        <p class="think-rule">
-          {!guess && (
-            <del>
-              <span class="visually-hidden">The paper’s rule: </span>
-              {proposal.statement || proposal.title}
-            </del>
-          )}
-          <ins>
-            <span class="visually-hidden">The new rule: </span>
-            {proposal.instead}
-          </ins>
+        <p>{proposal.text}</p>
+        {proposal.instead && (
+          <p class="think-rule">
+            {!guess && (
+              <del>
+                <span class="visually-hidden">The paper’s rule: </span>
+                {proposal.statement || proposal.title}
+              </del>
+            )}
+            <ins>
+              <span class="visually-hidden">The new rule: </span>
+              {proposal.instead}
+            </ins>
+          </p>
+        )}
+        <div class="answer-choices" role="group" aria-label="Your answer">
+          {guesses.map(({ verdict: answer, title, meaning }) => (
+            <button
+              type="button"
+              key={answer}
+              class={`answer-choice ${markOf(answer)}`}
+              title={meaning}
+              aria-pressed={answer === guess}
+              aria-disabled={guess !== undefined}
+              onClick={() => choose(answer)}
+            >
+              {title}
+            </button>
+          ))}
+        </div>
+        <div class="think-verdict" aria-live="polite">
+          {guess && <ProposalAnswer {...verdict} {...{ lab, proposal, guess }} />}
+        </div>
+        <p class="think-actions">
+          {guess && <Flag state={note} />}
+          <TextAction onClick={() => setTrying(!isTrying)}>{isTrying ? "Stop trying" : trialLabel}</TextAction>
         </p>
-      )}
-      <div class="answer-choices" role="group" aria-label="Your answer">
-        {guesses.map(({ verdict: answer, title, meaning }) => (
-          <button
-            type="button"
-            key={answer}
-            class={`answer-choice ${markOf(answer)}`}
-            title={meaning}
-            aria-pressed={answer === guess}
-            aria-disabled={guess !== undefined}
-            onClick={() => choose(answer)}
-          >
-            {title}
-          </button>
-        ))}
+        <Alert kind="banner" text={note.error} />
       </div>
-      <div class="think-verdict" aria-live="polite">
-        {guess && <ProposalAnswer {...verdict} {...{ lab, proposal, guess }} />}
-      </div>
-      <p class="think-actions">
-        {guess && <Flag state={note} />}
-        <TextAction onClick={() => setTrying(!isTrying)}>{isTrying ? "Stop trying" : trialLabel}</TextAction>
-      </p>
-      <Alert kind="banner" text={note.error} />
-    </Split>
+      <Beside pane={props.host.pane} passage={passageOf(step)}>
+        {stage}
+      </Beside>
+    </>
   );
 }

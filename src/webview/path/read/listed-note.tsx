@@ -1,14 +1,11 @@
 // A note away from its passage: the margin's card, with a link to where it was written. It is edited in place.
 import type { JSX } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
-import type { Note, NoteDraft } from "../../../wire/note";
-import { NoteCard } from "../../notes/note-card";
-import { draftFromNote } from "../../notes/note-drafts";
-import { NoteEditor } from "../../notes/note-editor";
+import type { Note } from "../../../wire/note";
 import { doubtAt, type NoteLocation } from "../../notes/note-location";
 import type { PaperController } from "../../pdf/paper-controller";
 import { AreaPicture } from "../area-picture";
 import type { PathHost } from "../step-props";
+import { EditableNote } from "./editable-note";
 
 interface Props {
   readonly note: Note;
@@ -27,27 +24,6 @@ export const guidePassageOf = ({ target, quoted }: Note): string | undefined => 
 
 export function ListedNote({ note, paper, host, list, heading, used }: Props): JSX.Element {
   const { service, view } = paper.notes;
-  const root = useRef<HTMLLIElement>(null);
-  const editor = service.state.editors.find((each) => each.draft.id === note.id && each.list === list);
-  const wantsFocus = useRef(false);
-  useLayoutEffect(() => {
-    if (wantsFocus.current) root.current?.querySelector<HTMLElement>("textarea, [data-edit]")?.focus();
-    wantsFocus.current = false;
-  }, [editor === undefined]);
-  useLayoutEffect(() => () => service.leaveList(list, note.id), []);
-  const title = heading && <h3>{heading}</h3>;
-  if (editor) {
-    const finish = ({ key }: NoteDraft): void => {
-      wantsFocus.current = true;
-      service.finish(key);
-    };
-    return (
-      <li ref={root}>
-        {title}
-        <NoteEditor {...editor} note={note} papers={[]} actions={{ ...view.editorActions, finish }} />
-      </li>
-    );
-  }
   const { citation } = note;
   const exact = guidePassageOf(note);
   const location: NoteLocation = citation
@@ -61,28 +37,18 @@ export function ListedNote({ note, paper, host, list, heading, used }: Props): J
     paper.notes.scrollTo(note);
     used?.();
   };
-  const edit = (): void => {
-    wantsFocus.current = true;
-    service.open(draftFromNote(note, service.locator), list);
-  };
-  const remove = (): void => {
-    const neighbour = root.current?.nextElementSibling ?? root.current?.previousElementSibling;
-    void service.submit({ kind: "delete", id: note.id, seenBody: note.body });
-    neighbour?.querySelector("button")?.focus();
-  };
   const { lost, moved } = view.positionOf(note.id) ?? {};
   return (
-    <li ref={root}>
-      {title}
-      <NoteCard
-        {...{ note, location, lost, moved }}
+    <li>
+      {heading && <h3>{heading}</h3>}
+      <EditableNote
+        {...{ note, location, lost, moved, service, view, list }}
         place={citation ? `p. ${citation.page}` : exact && "in the guide"}
         isQuotedInFull
-        papers={[]}
-        actions={{ ...view.cardActions, edit, remove, showPassage: show, adjust: undefined }}
+        showPassage={show}
       >
         {citation?.area && !doubtAt(location) && <AreaPicture {...{ paper, note }} />}
-      </NoteCard>
+      </EditableNote>
     </li>
   );
 }

@@ -2,8 +2,8 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { formatCount } from "../../../base/text";
-import { type AnnotationFilter, colourOf, listAnnotations } from "../../../reading/notes/annotation-list";
-import { highlightColours, summaryStep } from "../../../reading/notes/note";
+import { listAnnotations } from "../../../reading/notes/annotation-list";
+import { summaryStep } from "../../../reading/notes/note";
 import { answerNoteOf } from "../../../reading/path/answer-notes";
 import { ignoring } from "../../../wire/failures";
 import type { Note, NoteLink } from "../../../wire/note";
@@ -14,6 +14,7 @@ import { Button } from "../../ui/button";
 import { announceFailure } from "../../ui/status";
 import type { PaperProps } from "../step-props";
 import { ListedNote } from "./listed-note";
+import { noFilter, NoteFilter } from "./note-filter";
 import { PaperSummary } from "./paper-summary";
 
 interface Props extends Pick<PaperProps, "paper" | "path" | "host"> {
@@ -23,11 +24,11 @@ interface Props extends Pick<PaperProps, "paper" | "path" | "host"> {
 
 /** How many cards are rendered at a time. */
 const batchSize = 50;
-const noFilter: AnnotationFilter = { query: "", colours: [] };
 
 export function NoteList({ paper, path, host, used }: Props): JSX.Element {
   const { state, actions } = paper;
   const { reading } = paper.host;
+  const { service, drafts, view } = paper.notes;
   const [filter, setFilter] = useState(noFilter);
   const [count, setCount] = useState(batchSize);
   // What cites no paper is about the session's own, and not about further reading.
@@ -55,7 +56,15 @@ export function NoteList({ paper, path, host, used }: Props): JSX.Element {
   }, [state.listed]);
   return (
     <div class="note-list" ref={root}>
-      {isOnPath && <PaperSummary paper={paper} note={summary} notes={all} />}
+      {isOnPath && (
+        <PaperSummary
+          {...{ service, drafts, view }}
+          session=""
+          noun={state.savedArticle ? "article" : "paper"}
+          note={summary}
+          notes={all}
+        />
+      )}
       {isOnPath && <AboutNotes paper={paper} />}
       {state.importable.length > 0 && (
         <p class="path-meta">
@@ -66,7 +75,7 @@ export function NoteList({ paper, path, host, used }: Props): JSX.Element {
         </p>
       )}
       {notes.length > 0 ? (
-        <Filter {...{ notes, filter, setFilter }} />
+        <NoteFilter {...{ notes, filter, setFilter }} />
       ) : (
         state.content && (
           <p class="path-meta">
@@ -143,45 +152,5 @@ function AboutNotes({ paper }: { readonly paper: PaperController }): JSX.Element
         </Button>
       </p>
     </>
-  );
-}
-
-interface FilterProps {
-  readonly notes: readonly Note[];
-  readonly filter: AnnotationFilter;
-  readonly setFilter: (filter: AnnotationFilter) => void;
-}
-
-function Filter({ notes, filter, setFilter }: FilterProps): JSX.Element {
-  // A chosen colour stays on offer after its last note has gone, so that it can be switched off.
-  const colours = highlightColours.filter(
-    (colour) => filter.colours.includes(colour) || notes.some((note) => colourOf(note) === colour),
-  );
-  return (
-    <div class="note-filter">
-      <input
-        type="search"
-        aria-label="Filter notes"
-        placeholder="Filter by word or #tag"
-        value={filter.query}
-        onInput={({ currentTarget }) => setFilter({ ...filter, query: currentTarget.value })}
-      />
-      {(colours.length > 1 || filter.colours.length > 0) &&
-        colours.map((colour) => {
-          const others = filter.colours.filter((each) => each !== colour);
-          const isOn = filter.colours.includes(colour);
-          return (
-            <input
-              key={colour}
-              type="checkbox"
-              class={`swatch colour-${colour}`}
-              aria-label={`Only ${colour}`}
-              title={`Only ${colour}`}
-              checked={isOn}
-              onChange={() => setFilter({ ...filter, colours: isOn ? others : [...others, colour] })}
-            />
-          );
-        })}
-    </div>
   );
 }

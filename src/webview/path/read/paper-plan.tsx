@@ -53,7 +53,15 @@ export function PaperPlan(props: Props): JSX.Element {
           <ol>
             {steps.map((step) => (
               <li key={step.id} {...(step.id === citedId && { ref: cited, tabIndex: -1, "aria-current": true })}>
-                <h3 {...shading}>{step.link ? <a href={step.link}>{headingOf(step)}</a> : headingOf(step)}</h3>
+                <h3 {...shading}>
+                  {step.link ? <a href={step.link}>{headingOf(step)}</a> : headingOf(step)}
+                  {props.progress.done.includes(step.id) && (
+                    <span role="img" aria-label="done">
+                      {" "}
+                      ✓
+                    </span>
+                  )}
+                </h3>
                 <p {...shading} {...rendered(step.html)} />
                 <SectionNotes {...props} step={step} isInPlan />
               </li>

@@ -8,25 +8,29 @@ import type { Note } from "../../../wire/note";
 import { NoteBody } from "../../notes/note-body";
 import { NoteField } from "../../notes/note-field";
 import { useAutosave } from "../../notes/use-autosave";
-import type { PaperController } from "../../pdf/paper-controller";
+import type { PathHost } from "../step-props";
 import { useStore } from "../../platform/store";
 import { Button } from "../../ui/button";
 import { announceFailure } from "../../ui/status";
 import { WrittenAnswer } from "../written-answer";
 
 interface Props {
-  readonly paper: PaperController;
+  readonly service: PathHost["notes"];
+  readonly drafts: PathHost["drafts"];
+  readonly view: PathHost["notesView"];
+  readonly session: string;
+  /** What the reading is called, such as "paper". */
+  readonly noun: string;
   /** Undefined until there is a summary. */
   readonly note: Note | undefined;
   /** All the notes on the paper, the summary included. */
   readonly notes: readonly Note[];
 }
 
-export function PaperSummary({ paper, note, notes }: Props): JSX.Element {
-  const { service, drafts, view } = paper.notes;
+export function PaperSummary({ service, drafts, view, session, noun, note, notes }: Props): JSX.Element {
   useStore(drafts);
   const summary = useMemo(
-    () => new WrittenAnswer(service, drafts, { session: "", step: summaryStep, ask: "", linkedNote: note?.id }),
+    () => new WrittenAnswer(service, drafts, { session, step: summaryStep, ask: "", linkedNote: note?.id }),
     [note?.id],
   );
   /** Set while the field is open. Unlike the saved text, it keeps the white space that was typed last. */
@@ -75,7 +79,7 @@ export function PaperSummary({ paper, note, notes }: Props): JSX.Element {
   return (
     <section ref={root} class="paper-summary" aria-label="Summary" data-note={note?.id} onKeyDown={onKeyDown}>
       <header>
-        <h2>Summary</h2>
+        <h2>My summary</h2>
         {isEditing ? (
           summary.text !== "" && (
             <Button key="done" variant="quiet" onClick={done}>
@@ -97,7 +101,7 @@ export function PaperSummary({ paper, note, notes }: Props): JSX.Element {
         <NoteField
           field={field}
           aria-label="Summary"
-          placeholder={`The ${paper.state.savedArticle ? "article" : "paper"} in your own words.${openFile ? " Type [[ to link to another." : ""}`}
+          placeholder={`The ${noun} in your own words.${openFile ? " Type [[ to link to another." : ""}`}
           value={typed?.trim() === summary.text.trim() ? typed : summary.text}
           host={view.editorActions.fieldHost}
           change={(text) => {

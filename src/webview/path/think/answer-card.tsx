@@ -31,7 +31,7 @@ export function AnswerCard({ state, label, placeholder, question, reveal }: Card
         <Flag state={state} />
         {reveal ? (
           <Button variant="primary" aria-keyshortcuts="Control+Enter Meta+Enter" onClick={reveal}>
-            Show the answer
+            Show our answer
           </Button>
         ) : (
           <span role="status">{answer.note && !answer.isDraft && "Saved to your notes"}</span>
@@ -42,7 +42,7 @@ export function AnswerCard({ state, label, placeholder, question, reveal }: Card
   );
 }
 
-/** Lists the answer among the brief's open questions. */
+/** Lists the answer among the open questions in Notes. */
 export function Flag({ state: { answer, track } }: { readonly state: AnswerState }): JSX.Element {
   /** The state of the box while it is being saved. */
   const [ticked, setTicked] = useState<boolean>();

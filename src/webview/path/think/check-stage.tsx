@@ -18,7 +18,7 @@ export function CheckStage(props: StepProps<CheckStep>): JSX.Element {
     return <StandardExtracts {...props} reading={reading} fallback={<OpeningScene {...props} reading={reading} />} />;
   if (evidence.kind === "simulation") return <QuestionRun {...props} run={evidence} />;
   return (
-    <div class="think-exhibit" tabIndex={0} {...shadingIf(props.step.isPrivate || evidence.isPrivate)}>
+    <div class="think-exhibit" {...shadingIf(props.step.isPrivate || evidence.isPrivate)}>
       {evidence.kind === "table" ? (
         <EvidenceTable {...evidence} />
       ) : (

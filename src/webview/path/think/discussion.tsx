@@ -1,206 +1,166 @@
-// The group's discussion, as a page. The stage follows the point that is being read.
+// The Discussion screen: the group's points, and then our own questions. The pane follows the selected row.
 import type { JSX } from "preact";
-import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { upperFirst } from "../../../base/text";
+import { useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { formatCount } from "../../../base/text";
 import { CreditNote } from "../../../overview/credit-note";
 import { escapeProse, withCurlyQuotes } from "../../../reading/markdown/escape";
 import { shadingIf } from "../../../reading/markdown/shading-plugin";
 import { renderRelated } from "../../../reading/page/related";
-import { viewKey, viewNoteOf } from "../../../reading/path/answer-notes";
-import type { DiscussStep, GroupQuestion, Path, Topic } from "../../../reading/path/path";
-import { isRemark } from "../../../reading/path/topics";
-import { type QuestionRun, sceneOfRun } from "../../../reading/scenes/scene";
-import { Alert } from "../../ui/alert";
-import { Split } from "../../ui/split";
+import { readingLabel } from "../../../reading/path/brief";
+import { type CheckStep, type DiscussStep, type Path, pointsOf, type Topic } from "../../../reading/path/path";
+import { withStepOpen } from "../../../reading/path/progress";
 import { useLoaded } from "../../ui/use-loaded";
+import { discussionIntroHtml } from "../../guide/folded-discussion";
+import { Borrowed } from "../borrowed";
+import { excerptHtml } from "../guide-excerpt";
 import { NewQuestion } from "../brief/ask-form";
-import { answerTo } from "../guide-excerpt";
-import { OpeningScene, PathScene } from "../path-scene";
-import { rendered, type StepProps } from "../step-props";
+import { ProposalsStep } from "../proposals/proposals-step";
+import { askKey, rendered, type StepProps } from "../step-props";
 import { TextAction } from "../text-action";
-import { useAnswer } from "../use-answer";
-import { AnswerCard, Flag } from "./answer-card";
+import { Check } from "./check";
+import { Point } from "./point";
+import { checksOf } from "./question-steps";
+import { Row } from "./row";
 
-type Props = StepProps<DiscussStep>;
+type Props = StepProps<DiscussStep | CheckStep>;
 
-/** A point becomes the current one when its top passes this share of the page's height. */
-const READING_LINE = 0.45;
-
-const pointsIn = (text: Element): readonly HTMLElement[] => [...text.querySelectorAll<HTMLElement>(".think-point")];
-
-function pointAtReadingLine(text: Element): string | undefined {
-  const { top, height } = text.getBoundingClientRect();
-  const points = pointsIn(text);
-  // The line starts at the top, so that the first point has its turn.
-  const line = top + Math.min(height * READING_LINE, text.scrollTop);
-  return (points.findLast((point) => point.getBoundingClientRect().top <= line) ?? points[0])?.dataset["question"];
-}
+const checksTitle = "Check yourself";
 
 function titleOf({ topics, meeting }: Path): string {
+  if (topics.length === 0) return "Discussion";
   if (topics.some(({ credit }) => credit?.url)) return "What the group discussed";
   return meeting === undefined ? "To discuss" : "What the group will discuss";
 }
 
+const keyOf = ({ source, questions }: Topic): string => `${source} ${questions[0]?.id}`;
+const shadingOf = ({ questions }: Topic) => shadingIf(questions.every(({ isPrivate }) => isPrivate));
+
 export function Discussion(props: Props): JSX.Element {
-  const { path, host, openQuestion } = props;
+  const { path, step, host, update, openQuestion } = props;
   const { value: group } = useLoaded(host.group);
-  const text = useRef<HTMLDivElement>(null);
-  /** The scroll position that a link has led to, at which its point stays the current one. */
-  const linkedAt = useRef<number | undefined>(undefined);
-  const [currentId, setCurrentId] = useState(openQuestion);
   const [revealed, setRevealed] = useState<readonly string[]>([]);
-  useLayoutEffect(() => {
-    const page = text.current;
-    const follow = (): void => {
-      if (page && page.scrollTop !== linkedAt.current) setCurrentId(pointAtReadingLine(page));
-    };
-    page?.addEventListener("scroll", follow, { passive: true });
-    return () => page?.removeEventListener("scroll", follow);
-  }, []);
-  useLayoutEffect(() => {
-    const linked = text.current && pointsIn(text.current).find(({ dataset }) => dataset["question"] === openQuestion);
-    if (!linked) return;
-    linked.scrollIntoView();
-    linkedAt.current = text.current?.scrollTop;
-    setCurrentId(openQuestion);
-    linked.querySelector("h3")?.focus({ preventScroll: true });
-  }, [openQuestion]);
-  const points = path.topics.flatMap((topic) => topic.questions.map((question) => ({ topic, question })));
-  const current = points.find(({ question }) => question.id === currentId) ?? points[0];
-  const isAsking = ({ id, run }: GroupQuestion): boolean => run?.waits === true && !revealed.includes(id);
+  const points = pointsOf(path);
+  const checks = checksOf(path);
+  const intro = useMemo(() => excerptHtml({ anchor: "", html: discussionIntroHtml() }), [path]);
+  const pointOfNote = useMemo(
+    () => host.notesView.positionOf(openQuestion ?? "")?.slot.dataset["slotPoint"],
+    [openQuestion],
+  );
+  useLayoutEffect(
+    () => void (step.part === "discuss" && openQuestion && pointOfNote && host.notesView.focus(openQuestion)),
+    [openQuestion],
+  );
+  const current =
+    step.part === "discuss" ? (points.find(({ id }) => id === (pointOfNote ?? openQuestion)) ?? points[0]) : undefined;
+  const select = (id: string): void => {
+    host.pane.follow();
+    if (checks.some((check) => check.id === id)) update((before) => withStepOpen(before, id));
+    else host.openQuestion(id);
+  };
   // The link to the group's notes is the same for every topic, so it is shown once.
   const original = path.topics.find(({ credit }) => credit?.url)?.credit;
-  const hasStage = path.scenes.length > 0 || path.picture !== undefined || points.some(({ question }) => question.run);
-  const stage = hasStage && current && <PointStage {...props} {...current} isAsking={isAsking(current.question)} />;
+  const ask = (): void =>
+    void host.drafts.put(host.drafts.get("question", askKey()) ?? { type: "question", key: askKey(), text: "" });
+  const sections = [
+    ...path.topics.map((topic) => ({ title: topic.title, rows: topic.questions, shading: shadingOf(topic) })),
+    ...(checks.length > 0 ? [{ title: checksTitle, rows: checks, shading: {} }] : []),
+  ];
   return (
-    <Split class="think think-record" textRef={text} stage={stage}>
-      <p class="eyebrow">{path.title}</p>
-      <h1>{titleOf(path)}</h1>
-      {original && (
-        <p class="path-meta">
-          <CreditNote {...original} />
-        </p>
-      )}
-      {path.related.length > 0 && <div {...rendered(renderRelated(path.related))} />}
-      {group && <NewQuestion {...props} group={group} isOffered={group.name !== undefined && !original} />}
-      {path.topics.map((topic) => (
-        <section key={`${topic.source} ${topic.questions[0]?.id}`} class="think-topic">
-          <h2 class="eyebrow" {...shadingIf(topic.questions.every(({ isPrivate }) => isPrivate))}>
-            {withCurlyQuotes(topic.title)}
-            {topic.credit && !topic.credit.url && [" ", <CreditNote key="credit" {...topic.credit} />]}
-          </h2>
-          {topic.questions.map((question) => (
-            <Point
-              key={question.id}
-              {...props}
-              {...{ topic, question }}
-              isCurrent={question === current?.question}
-              enter={() => setCurrentId(question.id)}
-              reveal={revealed.includes(question.id) ? undefined : () => setRevealed([...revealed, question.id])}
-            />
+    <div class="text-column think">
+      <header>
+        <h1>{titleOf(path)}</h1>
+        <p class="path-meta">{points.length > 0 && formatCount(points.length, "point")}</p>
+        {group?.name !== undefined && !original && <TextAction onClick={ask}>Ask the group</TextAction>}
+      </header>
+      {sections.length > 1 && (
+        <nav class="think-topics" aria-label="Topics">
+          {sections.map(({ title, rows, shading }, at) => (
+            <button
+              type="button"
+              aria-current={rows.some(({ id }) => id === (current ?? step).id) || undefined}
+              {...shading}
+              onClick={() => {
+                select(rows[0]?.id ?? "");
+                requestAnimationFrame(() => document.querySelectorAll(".think-topic")[at]?.scrollIntoView());
+              }}
+            >
+              {withCurlyQuotes(title)} <small>{rows.length}</small>
+            </button>
           ))}
-        </section>
-      ))}
-    </Split>
-  );
-}
-
-interface PlacedPoint extends Props {
-  readonly topic: Topic;
-  readonly question: GroupQuestion;
-}
-
-interface PointProps extends PlacedPoint {
-  readonly isCurrent: boolean;
-  readonly enter: () => void;
-  /** Set until the reader has asked for the answer. */
-  readonly reveal: (() => void) | undefined;
-}
-
-function Point({ topic, question, isCurrent, enter, reveal, ...props }: PointProps): JSX.Element {
-  const state = useAnswer(props, question.text, {
-    step: viewKey(question),
-    point: topic.source === "guide" ? undefined : question.id,
-    linkedNote: viewNoteOf(props.host.notes.state.notes, question)?.id,
-  });
-  const { html } = useMemo(() => answerTo(question), [question.id, question.html]);
-  const point = useRef<HTMLElement>(null);
-  const [isWriting, setWriting] = useState(false);
-  useLayoutEffect(() => void (isWriting && point.current?.querySelector("textarea")?.focus()), [isWriting]);
-  const show = (): void => {
-    reveal?.();
-    point.current?.querySelector("h3")?.focus({ preventScroll: true });
-  };
-  // What follows a member's question is its context, rather than an answer.
-  const isHidden = reveal !== undefined && (question.run?.waits === true || (question.by === undefined && html !== ""));
-  const headingId = `think-${question.id}`;
-  // The card has to stay while the reader clears it.
-  const hadText = useRef(false);
-  hadText.current ||= state.answer.text !== "";
-  const hasCard = isWriting || hadText.current;
-  return (
-    <article
-      class="think-point"
-      ref={point}
-      data-question={question.id}
-      aria-current={isCurrent || undefined}
-      {...shadingIf(question.isPrivate)}
-      onClick={enter}
-      onFocusIn={enter}
-    >
-      <h3
-        id={headingId}
-        class={isRemark(question) ? "is-remark" : undefined}
-        tabIndex={-1}
-        {...rendered(escapeProse(question.text))}
-      />
-      {question.by && <p class="path-meta">{`Asked by ${question.by}`}</p>}
-      <div aria-live="polite">
-        {isHidden ? (
-          <TextAction aria-describedby={headingId} onClick={show}>
-            Show the answer
-          </TextAction>
-        ) : (
-          <div class="note-body" {...rendered(html)} />
-        )}
-      </div>
-      {hasCard ? (
-        <AnswerCard state={state} label="My view" placeholder="Your view. A line is enough…" question={headingId} />
-      ) : (
-        <footer>
-          <Flag state={state} />
-          <TextAction aria-describedby={headingId} onClick={() => setWriting(true)}>
-            Add my view
-          </TextAction>
-          <Alert kind="banner" text={state.error} />
-        </footer>
+        </nav>
       )}
-    </article>
+      <div class="column-text">
+        {group && <NewQuestion {...props} group={group} />}
+        {intro && <div class="path-meta think-intro" {...rendered(intro)} />}
+        {path.topics.map((topic) => (
+          <section key={keyOf(topic)} class="think-topic">
+            <h2 {...shadingOf(topic)}>
+              {withCurlyQuotes(topic.title)}
+              {topic.credit && !topic.credit.url && [" ", <CreditNote key="credit" {...topic.credit} />]}
+            </h2>
+            <ol>
+              {topic.questions.map((question) => (
+                <Point
+                  key={question.id}
+                  {...props}
+                  {...{ topic, question, select }}
+                  isCurrent={question === current}
+                  reveal={revealed.includes(question.id) ? undefined : () => setRevealed([...revealed, question.id])}
+                />
+              ))}
+            </ol>
+          </section>
+        ))}
+        {checks.length > 0 && <Checks {...props} select={select} />}
+        <footer class="path-meta">
+          {original && <CreditNote {...original} />}
+          {path.related.length > 0 && <div {...rendered(renderRelated(path.related))} />}
+          {(points.length > 0 || path.meeting) && (
+            <TextAction onClick={() => host.discuss()}>Lead the meeting</TextAction>
+          )}
+        </footer>
+        <Borrowed selector=".unsaved-notes" />
+      </div>
+    </div>
   );
 }
 
-function PointStage({
-  topic,
-  question,
-  isAsking,
-  ...props
-}: PlacedPoint & { readonly isAsking: boolean }): JSX.Element {
-  const { run } = question;
-  const headlineOf = ({ waits }: QuestionRun): string => {
-    if (isAsking) return "The situation";
-    const { invitation = waits ? "What happens next" : props.path.title } = answerTo(question);
-    return upperFirst(invitation);
-  };
-  const scene = useMemo(
-    () =>
-      run && {
-        ...sceneOfRun(run, headlineOf(run)),
-        id: question.id,
-        reading: topic.reading,
-        isPrivate: question.isPrivate === true,
-      },
-    [question.id, isAsking],
+function Checks({ select, ...props }: Props & { readonly select: (id: string) => void }): JSX.Element {
+  const { path, step, progress } = props;
+  return (
+    <section class="think-topic">
+      <h2>{checksTitle}</h2>
+      <p class="path-meta">
+        {path.topics.some(({ credit }) => credit?.url) && "These questions are ours, not the group’s. "}
+        Nobody marks your answers.
+      </p>
+      <ol>
+        {checksOf(path).map((check, at) => (
+          <Row
+            key={check.id}
+            kind="question"
+            number={at + 1}
+            html={questionHtml(check, path)}
+            isPrivate={check.isPrivate}
+            isCurrent={check.id === step.id}
+            isDone={progress.done.includes(check.id)}
+            select={() => select(check.id)}
+          >
+            {check.id === step.id &&
+              (check.proposals ? (
+                <ProposalsStep key={JSON.stringify(check)} {...props} step={check} proposals={check.proposals} />
+              ) : (
+                <Check {...props} step={check} />
+              ))}
+          </Row>
+        ))}
+      </ol>
+    </section>
   );
-  if (scene) return <PathScene {...props} {...{ scene, isAsking }} />;
-  return <OpeningScene {...props} reading={topic.reading ?? props.path.readings[0]?.id} />;
+}
+
+/** The standard questions are the same for every paper, so they name theirs if there are several. */
+function questionHtml({ standard, reading, askHtml }: CheckStep, path: Path): string {
+  const paper = standard && readingLabel(path, reading);
+  return paper ? `${escapeProse(paper)}: ${askHtml}` : askHtml;
 }

@@ -1,16 +1,20 @@
-// What the questions of "Think it over" share: their numbering, and the way past one that is unanswered.
+// What the questions of "Check yourself" share: their numbering, and the way past one that is unanswered.
 import type { Forward } from "../../../overview/path-bar";
-import type { CheckStep } from "../../../reading/path/path";
+import type { CheckStep, Path } from "../../../reading/path/path";
 import { withStepOpen } from "../../../reading/path/progress";
+import type { Passage } from "../../pane/state";
 import type { StepProps } from "../step-props";
 
-export function questionNumber({ path, step }: StepProps<CheckStep>): string {
-  const checks = path.steps.filter(({ part }) => part === "check");
-  return `Question ${checks.findIndex(({ id }) => id === step.id) + 1} of ${checks.length}`;
-}
+export const checksOf = ({ steps }: Path): readonly CheckStep[] => steps.filter((step) => step.part === "check");
+
+export const passageOf = ({ id, name }: CheckStep): Passage => ({ id, name, title: `The picture for ${name}` });
 
 /** Returns a forward button that opens the next step without ticking this one. */
 export function skipping({ path, step, update }: StepProps<CheckStep>): Forward {
   const next = path.steps[path.steps.findIndex(({ id }) => id === step.id) + 1];
-  return { label: "Skip for now", isQuiet: true, act: () => update((before) => withStepOpen(before, next?.id)) };
+  return {
+    label: "Skip for now",
+    scrolls: next?.part === "check",
+    act: () => update((before) => withStepOpen(before, next?.id)),
+  };
 }

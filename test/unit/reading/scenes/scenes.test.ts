@@ -9,7 +9,6 @@ import { progressScope } from "../../../../src/reading/papers/session-papers";
 import { composePage } from "../../../../src/reading/path/compose-page";
 import { outlineOf } from "../../../../src/reading/path/outline";
 import { pathNotStarted } from "../../../../src/reading/path/progress";
-import { isRemark } from "../../../../src/reading/path/topics";
 import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { sceneNearLesson, guideScenesOf } from "../../../../src/reading/scenes/guide-scenes";
 import { parseSession } from "../../../../src/reading/session/parse-session";
@@ -104,13 +103,13 @@ describe("a guide with cues", () => {
     expect(sceneNearLesson(scenes, pathAnchor(id))?.headline).toBe(headline);
   });
 
-  it("asks its questions first, and then lists the discussion in the file's order", () => {
+  it("lists the discussion in the file's order, and then asks its own questions", () => {
     const { steps, topics } = composePage(outlineOf(session), {});
-    expect(steps.map(({ part }) => part).join(" ")).toBe("guide read read read check check discuss ready");
+    expect(steps.map(({ part }) => part).join(" ")).toBe("guide read read read discuss check check ready");
     const points = topics.flatMap(({ questions }) => questions);
     expect(points.map(({ id }) => id).toSorted()).toEqual(session.points.map(({ id }) => id).toSorted());
     expect(topics.map(({ questions }) => questions[0]?.id.slice(4)).toSorted()).toEqual(["boats.1", "tides.1"]);
-    expect(points.filter(isRemark).map(({ text }) => text)).toContain("The tide turns twice a day.");
+    expect(points.map(({ text }) => text)).toContain("The tide turns twice a day.");
   });
 });
 

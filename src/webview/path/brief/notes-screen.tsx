@@ -1,11 +1,19 @@
-// "My brief", the last page of the path: what the reader asked, broke, guessed and wrote, beside what to remember.
+// The Notes screen: what the reader wrote, asked, broke and guessed, beside what to remember.
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
-import { joinList } from "../../../base/text";
+import { formatCount, joinList } from "../../../base/text";
 import { pathAnchor } from "../../../reading/page/anchor";
 import { type BriefItem, composeBrief, describeOmitted, exportedItems, placeOf } from "../../../reading/path/brief";
 import { chosenNames, type ReadyStep } from "../../../reading/path/path";
-import { unfinishedSteps, withPathResumed } from "../../../reading/path/progress";
+import { type AnnotationFilter, listAnnotations } from "../../../reading/notes/annotation-list";
+import { summaryStep } from "../../../reading/notes/note";
+import { answerNoteOf, countOwnNotes } from "../../../reading/path/answer-notes";
+import { readingNoun } from "../../../reading/session/reading-kind";
+import { visibleNotes } from "../../notes/notes-state";
+import { NoteFilter, noFilter } from "../read/note-filter";
+import { PaperSummary } from "../read/paper-summary";
+import { Borrowed } from "../borrowed";
+import { composeOnStep } from "../step-note";
 import type { Group } from "../../../wire/meeting";
 import type { Note } from "../../../wire/note";
 import type { Playing } from "../../player/playing";
@@ -13,7 +21,7 @@ import { useStore } from "../../platform/store";
 import { Alert } from "../../ui/alert";
 import { announceFailure } from "../../ui/status";
 import { useLoaded } from "../../ui/use-loaded";
-import { type StepProps, useForward } from "../step-props";
+import type { StepProps } from "../step-props";
 import { TextAction } from "../text-action";
 import { addNote, NewQuestion } from "./ask-form";
 import { BriefEntry } from "./brief-entry";
@@ -23,7 +31,7 @@ import { MishapLists } from "./mishap-lists";
 import { loadMishaps, type Mishaps, useMishaps } from "./mishaps";
 import { FailurePicture, Replay } from "./replay";
 import { StrayDrafts } from "./stray-drafts";
-import { Takeaways } from "./takeaways";
+import { linesToRemember, Takeaways } from "./takeaways";
 import { useSections } from "./use-sections";
 
 type Props = StepProps<ReadyStep>;
@@ -33,25 +41,27 @@ const noGroup: Group = { canAddToAgenda: false, member: "" };
 const noMishaps: Mishaps = { crossedOut: [], wrongGuesses: [], invented: [] };
 const titles = { open: "My questions", answers: "My answers", notes: "My notes" } as const;
 
-export function MyBrief(props: Props): JSX.Element {
-  const { path, progress, update, host, setForward } = props;
-  const root = useRef<HTMLDivElement>(null);
+export function NotesScreen(props: Props): JSX.Element {
+  const { path, progress, host } = props;
+  /** Outlives the picture, so that an export has it even while the pane shows a run. */
+  const drawn = useRef<HTMLElement>(null);
+  const [filter, setFilter] = useState<AnnotationFilter>();
   const { value: group = noGroup, error } = useLoaded(host.group);
   const loaded = useMishaps(path, progress);
   const mishaps = loaded ?? noMishaps;
   const [playing, play] = useState<Playing>();
-  const { notes } = useStore(host.notes);
+  const notes = visibleNotes(useStore(host.notes));
   useStore(host.drafts);
   const typed = Object.fromEntries(host.drafts.all("answer").map(({ key, text }) => [key, text]));
   const brief = composeBrief(path, notes, { ...progress, drafts: typed });
   const sections = useSections(host, path, notes);
   const place = ({ note }: BriefItem): string => placeOf(note, path, note && sections.get(note.id));
-  const title = `My brief on ${joinList(chosenNames(path)) || path.title.replace(/: .*/s, "")}`;
+  const title = `My notes on ${joinList(chosenNames(path)) || path.title.replace(/: .*/s, "")}`;
   const subtitle = path.meeting === undefined ? "" : `For ${group.name ?? "the meeting"} on ${path.meeting}.`;
   const written = Object.values(brief).flat();
   const omitted = describeOmitted(written);
   const exportBrief = async (): Promise<void> => {
-    const picture = root.current?.querySelector(".brief-picture svg");
+    const picture = drawn.current?.querySelector(".brief-picture svg");
     const pictures = new Map<string, string | undefined>();
     for (const note of notes.filter(({ citation }) => citation?.area))
       pictures.set(
@@ -72,18 +82,19 @@ export function MyBrief(props: Props): JSX.Element {
         ...(await exportedMishaps(await loadMishaps(path, progress))),
         own("answers"),
         own("notes"),
-        { title: "What to remember", items: plain(rememberedIn(root.current)) },
+        { title: "What to remember", items: plain(linesToRemember(props)) },
       ],
     });
   };
-  const exporting = { label: "Export my brief", act: () => announceFailure(exportBrief()) };
   const openStep = (id: string): void => host.reveal(pathAnchor(id));
   const isEmpty = loaded !== undefined && written.length + Object.values(mishaps).flat().length === 0;
-  const resumed =
-    isEmpty &&
-    unfinishedSteps(path.steps, progress).length > 0 &&
-    (() => update((before) => withPathResumed(before, path.steps)));
-  useForward(setForward, resumed ? { label: "Back to the session", act: resumed } : exporting);
+  const summary = answerNoteOf(notes.toReversed(), summaryStep, undefined);
+  const matching = filter && new Set(listAnnotations(notes, filter));
+  const isListed = ({ note }: BriefItem<Note>): boolean => !note || (note !== summary && (matching?.has(note) ?? true));
+  const noun = readingNoun(path.readings[0]?.kind, path.readings[0]?.title);
+  const settled = [...brief.notes, ...brief.answers].filter(isListed);
+  const open = brief.open.filter(isListed);
+  const count = countOwnNotes(notes);
   const entries = (items: readonly BriefItem<Note>[]): JSX.Element => (
     <ul>
       {items.map((item) => (
@@ -94,54 +105,76 @@ export function MyBrief(props: Props): JSX.Element {
   const pictured = mishaps.crossedOut.find(({ ownRun }) => ownRun) ?? mishaps.crossedOut[0];
   const failure = playing ? <Replay {...props} {...{ playing, play }} /> : pictured && <FailurePicture {...pictured} />;
   return (
-    <div class={isEmpty ? "brief empty" : "brief"} ref={root}>
-      <section class="brief-sheet">
-        <header>
-          <h1>{title}</h1>
-          <p class="path-meta">
-            {subtitle}
-            <span class="brief-status">
-              {group.name && " Nothing here is sent unless you send it."}
-              {omitted && ` ${omitted}`}
-            </span>
-          </p>
-          <Alert kind="banner" text={error} />
-        </header>
-        <div class="brief-lists">
-          {isEmpty && <NothingYet hasGuide={path.scenes.length > 0} />}
-          <section>
-            {!isEmpty && <h2>{titles.open}</h2>}
-            {entries(brief.open)}
-            <AddQuestion {...props} />
-            <NewQuestion {...props} group={group} isOffered={false} />
-            <StrayDrafts {...props} brief={brief} />
-            {resumed && (
-              <TextAction icon="export" onClick={exporting.act}>
-                Export it as it is
-              </TextAction>
-            )}
-          </section>
-          <MishapLists {...mishaps} {...{ play, openStep }} />
-          {(["answers", "notes"] as const)
-            .filter((list) => brief[list].length > 0)
-            .map((list) => (
-              <section key={list}>
-                <h2>{titles[list]}</h2>
-                {entries(brief[list])}
+    <div class="text-column brief">
+      <header>
+        <h1>{count > 0 ? formatCount(count, "note") : "No notes yet"}</h1>
+        <p class="path-meta">{path.title}</p>
+        {(count > 1 || filter) && (
+          <TextAction
+            icon="search"
+            aria-expanded={filter !== undefined}
+            onClick={() => setFilter(filter ? undefined : noFilter)}
+          >
+            Filter
+          </TextAction>
+        )}
+        <TextAction icon="pencil" onClick={() => composeOnStep(host.drafts, "note")}>
+          Note
+        </TextAction>
+        <TextAction onClick={() => announceFailure(exportBrief())}>Export…</TextAction>
+      </header>
+      {filter && <NoteFilter {...{ notes, filter, setFilter }} takesFocus />}
+      <div class="column-text brief-lists">
+        <Alert kind="banner" text={error} />
+        <PaperSummary
+          service={host.notes}
+          drafts={host.drafts}
+          view={host.notesView}
+          session={path.session}
+          note={summary}
+          {...{ notes, noun }}
+        />
+        {isEmpty && <NothingYet hasGuide={path.scenes.length > 0} />}
+        <section>
+          {open.length > 0 && <h2>{titles.open}</h2>}
+          {entries(open)}
+          <AddQuestion {...props} />
+          <NewQuestion {...props} group={group} />
+          <StrayDrafts {...props} brief={brief} />
+        </section>
+        {subjects.map((subject) => {
+          const items = settled.filter((item) => subjectOf(item) === subject);
+          return (
+            items.length > 0 && (
+              <section key={subject}>
+                <h2>{`On the ${subject === "reading" ? noun : subject}`}</h2>
+                {entries(items)}
               </section>
-            ))}
-        </div>
-      </section>
-      <Takeaways {...props} {...{ group, failure }} />
+            )
+          );
+        })}
+        <MishapLists {...mishaps} {...{ play, openStep }} />
+        <p class="path-meta">
+          {subtitle} <span class="brief-status">{omitted}</span>
+        </p>
+        <Borrowed selector=".unsaved-notes" />
+      </div>
+      <Takeaways
+        {...props}
+        {...{ group, failure }}
+        pictureRef={(element) => void (drawn.current = element ?? drawn.current)}
+      />
     </div>
   );
 }
 
-/** Reads the page, because a paper without a guide has only the conclusion that was found in its PDF. */
-const rememberedIn = (page: Element | null): readonly string[] =>
-  [...(page?.querySelectorAll(".brief-points > li, .brief-conclusion") ?? [])]
-    .filter((line) => !line.querySelector("[data-private]"))
-    .map(({ textContent }) => textContent);
+const subjects = ["reading", "guide", "discussion", "session"] as const;
+
+function subjectOf({ note, prompt, passage }: BriefItem): (typeof subjects)[number] {
+  if (note?.citation || prompt?.part === "read") return "reading";
+  if (prompt || note?.target.point !== undefined) return "discussion";
+  return passage ? "guide" : "session";
+}
 
 const NothingYet = ({ hasGuide }: { readonly hasGuide: boolean }): JSX.Element => (
   <div class="brief-nothing path-voice">
@@ -157,7 +190,7 @@ const NothingYet = ({ hasGuide }: { readonly hasGuide: boolean }): JSX.Element =
           </li>
         </>
       )}
-      <li class="brief-mine">Your questions and notes</li>
+      <li>Your questions and notes</li>
     </ul>
   </div>
 );

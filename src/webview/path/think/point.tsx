@@ -1,0 +1,127 @@
+// One of the group's points, with the reader's notes below it and, while it is selected, our view in the pane.
+import type { JSX } from "preact";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { upperFirst } from "../../../base/text";
+import { escapeProse } from "../../../reading/markdown/escape";
+import { shadingIf } from "../../../reading/markdown/shading-plugin";
+import { viewKey, viewNoteOf } from "../../../reading/path/answer-notes";
+import { type GroupQuestion, type PathStep, pointsOf, type Topic } from "../../../reading/path/path";
+import { sceneOfRun } from "../../../reading/scenes/scene";
+import { Beside } from "../../pane/beside";
+import { Alert } from "../../ui/alert";
+import { Button } from "../../ui/button";
+import { Borrowed } from "../borrowed";
+import { answerTo, sourcesOf } from "../guide-excerpt";
+import { OpeningScene, PathScene } from "../path-scene";
+import { focusForward, rendered, type StepProps, useForward } from "../step-props";
+import { TextAction } from "../text-action";
+import { useAnswer } from "../use-answer";
+import { AnswerCard, Flag } from "./answer-card";
+import { Row, rowTextId } from "./row";
+
+interface PointProps extends StepProps<PathStep> {
+  readonly topic: Topic;
+  readonly question: GroupQuestion;
+  readonly isCurrent: boolean;
+  readonly select: (id: string) => void;
+  /** Set until the reader has asked for our view, which matters only if the point's run waits for that. */
+  readonly reveal: (() => void) | undefined;
+}
+
+export function Point(props: PointProps): JSX.Element {
+  const { path, topic, question, isCurrent, select } = props;
+  const number = pointsOf(path).indexOf(question) + 1;
+  // A borrowed guide's point is not in the session's text, so a note can only answer it, and not be attached to it.
+  const isBorrowed = topic.source === "guide";
+  const state = useAnswer(props, question.text, {
+    step: viewKey(question),
+    point: isBorrowed ? undefined : question.id,
+    linkedNote: viewNoteOf(props.host.notes.state.notes, question)?.id,
+  });
+  const own = useRef<HTMLDivElement>(null);
+  const [isWriting, setWriting] = useState(false);
+  useLayoutEffect(() => void (isWriting && own.current?.querySelector("textarea")?.focus()), [isWriting]);
+  // The card has to stay while the reader clears it.
+  const hadText = useRef(false);
+  hadText.current ||= state.answer.text !== "";
+  const hasCard = isWriting || hadText.current;
+  return (
+    <Row
+      kind="point"
+      {...{ number, isCurrent }}
+      html={escapeProse(question.text)}
+      isPrivate={question.isPrivate}
+      select={() => select(question.id)}
+    >
+      <div class="think-own" ref={own} {...shadingIf(question.isPrivate)}>
+        {question.by && <p class="path-meta">{`Asked by ${question.by}`}</p>}
+        {hasCard && (
+          <AnswerCard state={state} label="My view" placeholder="Your view…" question={rowTextId("point", number)} />
+        )}
+        {!isBorrowed && <Borrowed selector={`[data-slot-point="${CSS.escape(question.id)}"]`} />}
+        {isBorrowed && isCurrent && !hasCard && <TextAction onClick={() => setWriting(true)}>Add note</TextAction>}
+        {!hasCard && (isCurrent || state.answer.note) && <Flag state={state} />}
+        {!hasCard && <Alert kind="banner" text={state.error} />}
+      </div>
+      {isCurrent && <OurView {...props} number={number} />}
+    </Row>
+  );
+}
+
+function OurView({
+  number,
+  topic,
+  question,
+  reveal,
+  select,
+  ...props
+}: PointProps & { readonly number: number }): JSX.Element | null {
+  const { path, host } = props;
+  const { id, run, by, isPrivate = false } = question;
+  const next = pointsOf(path)[number];
+  useForward(props.setForward, next && { label: "Next point", scrolls: true, act: () => select(next.id) });
+  const { html, invitation } = useMemo(() => answerTo(question), [question]);
+  const sources = useMemo(() => sourcesOf(question), [question]);
+  const isAsking = run?.waits === true && reveal !== undefined;
+  const scene = useMemo(() => {
+    const headline = isAsking ? "The situation" : (invitation ?? (run?.waits ? "What happens next" : path.title));
+    return run && { ...sceneOfRun(run, upperFirst(headline)), id, reading: topic.reading, isPrivate };
+  }, [question, isAsking]);
+  const show = (): void => {
+    reveal?.();
+    focusForward();
+  };
+  // What follows a member's question is its context, rather than an answer.
+  const title = by === undefined && html !== "" ? `Our view on point ${number}` : `Point ${number}`;
+  const words = isAsking ? (
+    <Button onClick={show}>Show our view</Button>
+  ) : html === "" ? (
+    <p class="path-meta">This one is open for the group to discuss.</p>
+  ) : (
+    <div {...shadingIf(isPrivate)}>
+      <div class="note-body path-voice think-view" {...rendered(html)} />
+      {sources.length > 0 && (
+        <details key={id} class="path-meta think-sources">
+          <summary>Sources</summary>
+          {sources.map((source) => (
+            <p {...rendered(source)} />
+          ))}
+        </details>
+      )}
+    </div>
+  );
+  return (
+    <Beside
+      pane={host.pane}
+      passage={{ id, name: `point ${number}`, title }}
+      heading={title}
+      words={<div aria-live="polite">{words}</div>}
+    >
+      {scene ? (
+        <PathScene {...props} {...{ scene, isAsking }} />
+      ) : (
+        <OpeningScene {...props} reading={topic.reading ?? path.readings[0]?.id} />
+      )}
+    </Beside>
+  );
+}

@@ -1,0 +1,59 @@
+// One numbered row of the discussion: a point of the group's, or a question of ours.
+import type { ComponentChildren, JSX } from "preact";
+import { useLayoutEffect, useRef } from "preact/hooks";
+import { shadingIf } from "../../../reading/markdown/shading-plugin";
+import { Icon } from "../../../views/icon";
+import { rendered } from "../step-props";
+
+interface RowProps {
+  readonly kind: "point" | "question";
+  readonly number: number;
+  readonly html: string;
+  readonly isPrivate: boolean | undefined;
+  readonly isCurrent: boolean;
+  readonly isDone?: boolean;
+  readonly select: () => void;
+  readonly children?: ComponentChildren;
+}
+
+/** Returns the id of the element that holds a row's text. */
+export const rowTextId = (kind: RowProps["kind"], number: number): string => `think-${kind}-${number}`;
+
+/** The text may have links, and can be selected, so only the number is a button. A click anywhere selects the row. */
+export function Row({ kind, number, html, isPrivate, isCurrent, isDone, select, children }: RowProps): JSX.Element {
+  const row = useRef<HTMLLIElement>(null);
+  const wasClicked = useRef(false);
+  useLayoutEffect(() => {
+    if (isCurrent && row.current && !wasClicked.current) bringIntoView(row.current);
+    wasClicked.current = false;
+  }, [isCurrent]);
+  const onClick = ({ target }: MouseEvent): void => {
+    if (target instanceof Element && target.closest("a")) return;
+    wasClicked.current = kind === "point" && !isCurrent;
+    select();
+  };
+  return (
+    <li class={`think-row think-${kind}`} ref={row} aria-current={isCurrent || undefined}>
+      <div class="think-claim" onClick={onClick}>
+        <button
+          type="button"
+          aria-label={`${kind} ${number}${isDone ? ", done" : ""}`}
+          aria-describedby={rowTextId(kind, number)}
+          aria-expanded={isCurrent}
+        >
+          {isDone ? <Icon name="tick" /> : number}
+        </button>
+        <p id={rowTextId(kind, number)} {...shadingIf(isPrivate)} {...rendered(html)} />
+      </div>
+      {children}
+    </li>
+  );
+}
+
+/** Leaves the focus in the bar or in a field, so that the reader can press on or keep typing. */
+function bringIntoView(row: HTMLElement): void {
+  // The notes above the row, and the pane beside it, are in place by the next frame.
+  requestAnimationFrame(() => row.scrollIntoView({ block: "nearest" }));
+  if (document.hasFocus() && !document.activeElement?.closest(".path-bar, textarea, input"))
+    row.querySelector("button")?.focus({ preventScroll: true });
+}

@@ -123,7 +123,7 @@ test("a page finishes or restores what earlier pages left unfinished", async () 
   ];
   const inPageState: NoteDraft = { key: `point ${otherPoint}`, kind: "note", target: otherTarget!, text: "Half" };
   // A discussion that has more than points and paragraphs stays in the guide.
-const withFold = sessionFrom(lighthouseText.replace("## Discussion", "## Discussion\n\n- Apologies"));
+  const withFold = sessionFrom(lighthouseText.replace("## Discussion", "## Discussion\n\n- Apologies"));
   const { page, window, editor, storedNotes, storedDrafts } = await openSession(withFold, {
     notes: [noteOf("n-1", "Written")],
     drafts: releasedNotes("", released, false),
@@ -150,7 +150,7 @@ const withFold = sessionFrom(lighthouseText.replace("## Discussion", "## Discuss
 
   await step("a restored draft opens the fold that would hide it, but only once", async () => {
     expect([await fieldOn(otherPoint).inputValue(), await fieldOn(otherPoint).isVisible()]).toEqual(["Half", true]);
-await page.locator("details.folded > summary", { hasText: "Discussion" }).click();
+    await page.locator("details.folded > summary", { hasText: "Discussion" }).click();
     await page.locator(".session-notes").getByRole("button", { name: "Add note" }).click();
     await page.locator(".session-notes [data-draft] > textarea").waitFor();
     expect(await fieldOn(otherPoint).isVisible()).toBe(false);

@@ -32,7 +32,9 @@ readings:
 `;
   const { season } = readSeason(undefined, "club", [{ fileName: "1.md", source }], registry);
   const path = renderPath(season, season.sessions[0]!, registry, "en");
-  const props = { path, progress: { done: [] }, reading: path.readings[0] } as unknown as ComponentProps<typeof PaperPlan>;
+  const props = { path, progress: { done: [] }, reading: path.readings[0] } as unknown as ComponentProps<
+    typeof PaperPlan
+  >;
   return render(<PaperPlan {...props} />);
 }
 

@@ -5,6 +5,7 @@ const outlines = {
   area: "M2 5V2h3M11 2h3v3M14 11v3h-3M5 14H2v-3M8 5.5v5M5.5 8h5",
   ask: "M2 2.8h12v8.4H7.5L4.5 14v-2.8H2z",
   back: "M10 3L5 8l5 5",
+  bin: "M2.5 4.5h11M6 4.5v-2h4v2M4 4.5l.6 9h6.8l.6-9M6.7 7v4M9.3 7v4",
   calendar: "M2.3 3.5h11.4v10.3H2.3zM2.3 6.8h11.4M5.3 2v2.5M10.7 2v2.5",
   clock: "M8 2a6 6 0 100 12A6 6 0 008 2zM8 5v3.2l2 1.3",
   close: "M4 4l8 8m0-8l-8 8",

@@ -1,6 +1,6 @@
 // Notes and the changes to them, as the host and its pages exchange them.
 import * as z from "zod/mini";
-import { highlightColours, noteCovers, noteKinds } from "../reading/notes/note";
+import { highlightColours, noteAudiences, noteCovers, noteKinds } from "../reading/notes/note";
 import type { NoteChange } from "../reading/notes/note-change";
 
 /** What a note is attached to: a session, a discussion point, a section, or a quoted passage with its context. */
@@ -38,6 +38,20 @@ const citation = z.object({
   version: z.optional(z.string()),
 });
 
+const audience = z.optional(z.enum(noteAudiences));
+const website = z.optional(z.enum(["public", "internal"]));
+
+/** The group with which a page's notes can be shared. */
+export const noteGroupSchema = z.object({
+  /** The audience with which a new note starts. */
+  defaultAudience: z.enum(noteAudiences),
+  /** Set if the group publishes notes on its website. */
+  website,
+  /** Set if the group reads the page's paper, but not the text around it. */
+  isOnlyForPaper: z.boolean(),
+});
+export type NoteGroup = z.infer<typeof noteGroupSchema>;
+
 const newNote = z.object({
   id: noteId,
   kind: noteKindSchema,
@@ -47,6 +61,7 @@ const newNote = z.object({
   citation: z.optional(citation),
   body: z.string(),
   answers: z.optional(z.string()),
+  audience,
 });
 
 export const noteSchema = z.extend(newNote, {
@@ -57,6 +72,7 @@ export const noteSchema = z.extend(newNote, {
   author: z.optional(z.string()),
   /** Who wrote the annotation from which the note was imported. */
   creator: z.optional(z.string()),
+  website,
   origin: z.optional(z.string()),
   quoted: z.optional(z.string()),
   underHeading: z.optional(z.string()),
@@ -82,6 +98,9 @@ export const noteDraftSchema = z.object({
   text: z.string(),
   colour: noteColourSchema,
   done: z.optional(z.boolean()),
+  /** The audience that the editor shows, and the one that an existing note had when editing began. */
+  audience,
+  baseAudience: audience,
   /** Absent for a new note, and in a migrated draft that recorded none. */
   base: z.optional(noteBase),
 });

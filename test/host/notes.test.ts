@@ -27,7 +27,11 @@ async function anotherWindow(uri: vscode.Uri): Promise<NoteStore> {
     usedRoots: new Set<string>(),
     isApart: () => false,
     placeOf: (folder: vscode.Uri) => folder,
+    home: folders[0].uri,
+    roots: [],
     foldersOf: () => folders,
+    groupFolderOf: () => undefined,
+    audienceOf: () => "personal" as const,
     onDidChange: () => new vscode.Disposable(() => {}),
   };
   return new NoteStore({

@@ -22,6 +22,7 @@ const SLOW_UNITS = [
   "test/unit/guides/scenes.test.ts",
   "test/unit/host/adjusted-passages.test.ts",
   "test/unit/host/cancel.test.ts",
+  "test/unit/host/gathered-notes.test.ts",
   "test/unit/host/guards.test.ts",
   "test/unit/host/note-index.test.ts",
   "test/unit/host/notes-page.test.ts",

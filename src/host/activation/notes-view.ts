@@ -5,6 +5,7 @@ import type { Services } from "../commands/services";
 import { allSessions } from "../library/catalogue";
 import { GatheredNotes } from "../notes/gathered-notes";
 import type { NotesNode } from "../trees/notes-tree";
+import { libraryNotes } from "../notes/library-notes";
 
 export function connectNotesView(
   view: vscode.TreeView<NotesNode>,
@@ -49,5 +50,6 @@ async function findAnnotated(
   const entries = allSessions(await library.annotatable());
   for (const entry of [...entries.filter(({ uri }) => uri === likely), ...entries])
     if ((await notes.notesOf(entry)).length > 0) return entry.uri;
-  return undefined;
+  const { sessions, unmatched } = await libraryNotes(notes, library);
+  return (sessions[0] ?? unmatched[0])?.entry.uri;
 }

@@ -77,6 +77,8 @@ async function linksTo(
     case "reading":
     case "lost":
     case "earlier":
+    case "unmatched":
+    case "file":
       return undefined;
   }
 }

@@ -13,13 +13,20 @@ export async function noteChoices(
   services: FeatureServices,
   entry: SessionEntry,
 ): Promise<readonly (vscode.QuickPickItem & { readonly notes: readonly Public<Note>[] })[]> {
+  const all = await new GatheredNotes(services.notes, services.library).all(entry);
+  const selections = noteSelections(all, knownTextOf(entry)).filter(({ notes }) => notes.length > 0);
+  const isSplit = selections.some(({ scope }) => scope === "paper");
   const labels = {
-    session: vscode.l10n.t("With my notes"),
+    session: isSplit
+      ? vscode.l10n.t("With my notes, except those from other sessions")
+      : vscode.l10n.t("With my notes"),
     paper: vscode.l10n.t("With my notes on this paper from everywhere"),
     private: vscode.l10n.t("With my private notes too"),
   };
-  const all = await new GatheredNotes(services.notes, services.library).all(entry);
-  return noteSelections(all, knownTextOf(entry))
-    .filter(({ notes }) => notes.length > 0)
-    .map(({ scope, notes, detail }) => ({ label: labels[scope], description: String(notes.length), detail, notes }));
+  return selections.map(({ scope, notes, detail }) => ({
+    label: labels[scope],
+    description: String(notes.length),
+    detail,
+    notes,
+  }));
 }

@@ -5,7 +5,7 @@ import { baseName } from "../platform/files";
 import { browseFiles } from "../platform/own-computer";
 import { addToGroup } from "../../base/maps";
 import type { Note, NoteKind } from "../../reading/notes/note";
-import type { NoteChange } from "../../reading/notes/note-change";
+import { libraryNotes } from "../notes/library-notes";
 import { hypothesisFiles } from "../../reading/notes/hypothesis-file";
 import {
   assignToSession,
@@ -49,7 +49,7 @@ export function noteCommands(services: FeatureServices) {
     openNotesFile: (subject) => openNotesFile(services, subject),
     openNote: async (subject) => {
       const node = treeNodeOf(subject);
-      if (node?.kind === "note") await openNoteSource(services.notes, node.entry, node.note.id);
+      if (node?.kind === "note") await openNoteSource(gathered(services), node.entry, node.note.id);
     },
     chooseNotesLocation: () => chooseNotesLocation(services),
     attachNote: (subject) => attachNote(services, subject),
@@ -74,7 +74,7 @@ interface FacetItem extends vscode.QuickPickItem {
 }
 
 async function filterNotes(services: FeatureServices): Promise<void> {
-  const all = await services.notes.annotated(allSessions(await services.library.annotatable()));
+  const { sessions: all } = await libraryNotes(services.notes, services.library);
   const titles = new Map(
     all.map(({ entry: { uri, session, origin } }) => [
       uri,
@@ -120,7 +120,8 @@ const kindLabels: Readonly<Record<string, () => string>> = {
 async function openNotesFile(services: FeatureServices, subject: unknown): Promise<void> {
   const entry = await resolveOrPickSession(services, subject);
   if (entry === undefined) return;
-  if ((await services.notes.locate(entry)) !== undefined) return openNoteSource(services.notes, entry, undefined);
+  const notes = gathered(services);
+  if ((await notes.locate(entry)) !== undefined) return openNoteSource(notes, entry, undefined);
   const write = vscode.l10n.t("New Note");
   const answer = await vscode.window.showInformationMessage(
     vscode.l10n.t("No notes on “{0}” yet.", entry.session.title),
@@ -129,8 +130,7 @@ async function openNotesFile(services: FeatureServices, subject: unknown): Promi
   if (answer === write) await compose(services, subject, "note");
 }
 
-const changeNote = ({ notes, library }: FeatureServices, entry: SessionEntry, change: NoteChange): Promise<unknown> =>
-  new GatheredNotes(notes, library).change(entry, change);
+const gathered = ({ notes, library }: FeatureServices): GatheredNotes => new GatheredNotes(notes, library);
 
 /** Attaches an unattached note to its closest passage. */
 async function attachNote(services: FeatureServices, subject: unknown): Promise<void> {
@@ -144,7 +144,7 @@ async function attachNote(services: FeatureServices, subject: unknown): Promise<
       ),
     );
   }
-  await changeNote(services, node.entry, { kind: "edit", id: node.note.id, fields: { target } });
+  await gathered(services).change(node.entry, { kind: "edit", id: node.note.id, fields: { target } });
   services.sessions.open(node.entry, { navigation: { method: "showNote", params: { id: node.note.id } } });
 }
 
@@ -158,7 +158,7 @@ async function deleteNote(services: FeatureServices, subject: unknown): Promise<
     remove,
   );
   if (answer === remove)
-    await changeNote(services, node.entry, { kind: "delete", id: node.note.id, seenBody: node.note.body });
+    await gathered(services).change(node.entry, { kind: "delete", id: node.note.id, seenBody: node.note.body });
 }
 
 async function attachPaper(services: FeatureServices, subject: unknown): Promise<void> {
@@ -272,7 +272,7 @@ async function importFrom(services: FeatureServices, subject: unknown, uri: vsco
     const notes = group.map((note) =>
       assignToSession(entry.session, note.creator === user ? { ...note, creator: undefined } : note),
     );
-    const count = await services.notes.addAll(entry, notes);
+    const count = await gathered(services).addAll(entry, notes);
     added += count;
     duplicates += notes.length - count;
   }

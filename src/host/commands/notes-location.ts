@@ -1,6 +1,6 @@
 // The command that decides where new notes go: to the reader's personal folder, or to a folder that a group shares.
 import * as vscode from "vscode";
-import { isAuthorName } from "../../reading/notes/note-author";
+import { askMemberName } from "../notes/member-name";
 import type { NoteFolders } from "../library/note-folders";
 import { chooseHomeFolder } from "../notes/home-folder";
 import { baseName } from "../platform/files";
@@ -55,10 +55,10 @@ function choicesFor(folder: vscode.Uri, folders: NoteFolders): readonly Choice[]
       label: `$(organization) ${vscode.l10n.t("Share my notes with the group")}`,
       description: isShared ? current : "",
       detail: vscode.l10n.t(
-        "Anyone with this folder can read them, including your answers, except those tagged #private.",
+        "New notes and answers on its sessions start as Group, which anyone with this folder can read.",
       ),
       apply: async () => {
-        const name = await askName(member);
+        const name = await askMemberName(member);
         if (name !== undefined) await folders.setSharing(folder, { isShared: true, member: name });
       },
     },
@@ -80,15 +80,4 @@ async function offerToMove(
       apply: () => moveNotesOutOfGroup(notes, entries),
     },
   ];
-}
-
-async function askName(current: string): Promise<string | undefined> {
-  const name = await vscode.window.showInputBox({
-    title: vscode.l10n.t("Your name in this group"),
-    prompt: vscode.l10n.t("Your notes get files of their own, so they never conflict with another member's."),
-    value: current,
-    validateInput: (text) =>
-      isAuthorName(text.trim()) ? undefined : vscode.l10n.t("Use up to 40 letters, digits, spaces and hyphens."),
-  });
-  return name?.trim();
 }

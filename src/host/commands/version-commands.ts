@@ -9,6 +9,7 @@ import type { FeatureServices } from "./services";
 import { versionUri } from "../notes/versions/version-file-system";
 import { versionScheme } from "../notes/versions/version-scheme";
 import type { VersionStore } from "../notes/versions/version-store";
+import { GatheredNotes } from "../notes/gathered-notes";
 
 export function versionCommands(services: FeatureServices) {
   // No longer in the manifest, but keybindings for it keep working.
@@ -160,8 +161,9 @@ async function notesFileOf(services: FeatureServices, subject: unknown): Promise
     return activeUri;
   const entry = await resolveOrPickSession(services, subject);
   if (!entry) return undefined;
-  const found = await services.notes.locate(entry, node?.kind === "note" ? node.note.id : undefined);
-  return found?.uri ?? services.notes.destinationOf(entry).markdown;
+  const notes = new GatheredNotes(services.notes, services.library);
+  const found = await notes.locate(entry, node?.kind === "note" ? node.note.id : undefined);
+  return found?.uri ?? (await notes.destination(entry)).files.markdown;
 }
 
 /** Shared, because creating a formatter for each of ten thousand versions takes seconds. */

@@ -37,6 +37,8 @@ export interface SessionEntry {
   readonly formerSeasonName?: string;
   /** For a standalone paper, the notes folders that it belongs to. */
   readonly pdf?: ListedPaper | undefined;
+  /** Set if the session no longer exists, and has been reconstructed from its notes in `root`/`seasonName`. */
+  readonly removed?: { readonly root: string };
   readonly season: Season;
   readonly session: Session;
   readonly problems: readonly Problem[];

@@ -10,7 +10,7 @@ import { isQuestionFile, questionsFolder } from "../../reading/meeting/question-
 import { guideFileName } from "../../reading/session/guide-folder";
 import { type PreparsedLookup, preparsedLookup, preparsedPath } from "../../reading/session/preparsed";
 import type { ParsedSeason } from "../../reading/session/read-season";
-import type { Season } from "../../reading/session/session";
+import type { Season, Session } from "../../reading/session/session";
 import { isSessionFile, type SessionFile } from "../../reading/session/session-file";
 import { ignoring } from "../../wire/failures";
 import { affectsLabList, labsFolder, type UserLabs } from "./simulations/user-labs";
@@ -35,6 +35,7 @@ import { mayBeSession } from "./session-path";
 import { lazy } from "../platform/lazy";
 import { watchInWorkspace } from "../platform/watch-file";
 import type { NoteFolders } from "./note-folders";
+import { hashText } from "../../reading/hash";
 
 const debounceMs = 150;
 
@@ -53,6 +54,7 @@ export class SessionLibrary implements vscode.Disposable {
   /** The seasons of folders that are not open. They are loaded on demand, and again after each refresh. */
   #otherGroups: Promise<Catalogue> | undefined;
   #otherSeasons: Seasons["byInput"] = new Map();
+  readonly #removedSessions = new Map<string, SessionEntry | undefined>();
   #timer: number | undefined;
   /**
    * Caches built-in files, which need a server request on the web. Only an edit in this window invalidates an entry.
@@ -98,6 +100,19 @@ export class SessionLibrary implements vscode.Disposable {
 
   async session(name: string, origin?: SessionEntry): Promise<SessionEntry | undefined> {
     return findSession((await this.#snapshot()).openable, migrateUri(name, this.extensionUri.toString()), origin);
+  }
+
+  /** Returns an entry for a session of which only the notes remain, in the folder `name` of a notes root. */
+  async removedSession(session: Session, root: vscode.Uri, name: string): Promise<SessionEntry | undefined> {
+    const context = { ...(await this.#snapshot()).seasons.context, guides: [] };
+    const folder = vscode.Uri.joinPath(root, name).with({ scheme: "idsrg-removed" }).toString();
+    return getOrInsert(this.#removedSessions, JSON.stringify([folder, session]), () => {
+      const parsed = context.typesetting.readSeason(undefined, name, [], context.labIndex);
+      const uriOf = (): string => `${folder}/${hashText(JSON.stringify(session))}`;
+      const location = { folder, name, origin: "workspace", uriOf } as const;
+      const [entry] = seasonEntry({ ...parsed, sessions: [{ session, problems: [] }] }, location, context).sessions;
+      return entry && { ...entry, removed: { root: root.toString() } };
+    });
   }
 
   /** Reloads all seasons. */

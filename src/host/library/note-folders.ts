@@ -5,14 +5,15 @@ import * as vscode from "vscode";
 import * as z from "zod/mini";
 import { getOrInsert, uniqueBy } from "../../base/maps";
 import { hashText } from "../../reading/hash";
-import { baseName, isWritable, listFolder, writableFolders } from "../platform/files";
+import { baseName, isWritable, listFolder, parentOf, writableFolders } from "../platform/files";
 import { ignoring } from "../../wire/failures";
 import { builtInSeasons, standaloneSeasonName } from "./built-in-sessions";
 import type { SessionEntry } from "./catalogue";
-import { type HomeFolder, parseAuthorName, parseHomeFolder, parseNotesFolder } from "./notes-path";
+import { type HomeFolder, homeFolderName, parseAuthorName, parseHomeFolder, parseNotesFolder } from "./notes-path";
 import type { ListedPaper } from "./papers/paper-list";
 import type { StateStore } from "./progress";
 import { choiceSchema, type Sharing, type SharingChoice, type SharingFacts, sharingOf } from "./note-sharing";
+import type { NoteAudience } from "../../reading/notes/note";
 
 /** A folder of notes: a root, which has a subfolder for each season, or one of those subfolders. */
 export interface NoteFolder {
@@ -27,7 +28,7 @@ export interface NoteFolder {
 export type NoteFolderList = readonly [NoteFolder, ...NoteFolder[]];
 
 /** A root that has been in use, with its workspace folder if that has sessions. Both are URIs. */
-const knownRootSchema = z.object({ notes: z.string(), group: z.optional(z.string()) });
+const knownRootSchema = z.object({ notes: z.string(), group: z.optional(z.string()), isHome: z.optional(z.boolean()) });
 type KnownRoot = z.infer<typeof knownRootSchema>;
 
 interface FolderSurvey extends Pick<SharingFacts, "hasSessions" | "seasons"> {
@@ -112,8 +113,10 @@ export class NoteFolders implements vscode.Disposable {
       notes: notesRoot(folder).toString(),
       group: hasSessions ? folder.toString() : undefined,
     }));
-    const added = [{ notes: this.home.toString(), group: undefined }, ...inUse].filter(
-      ({ notes, group }) => !this.#known.some((known) => known.notes === notes && known.group === group),
+    const current: readonly KnownRoot[] = [{ notes: this.home.toString(), isHome: true }, ...inUse];
+    const added = current.filter(
+      ({ notes, group, isHome }) =>
+        !this.#known.some((known) => known.notes === notes && known.group === group && known.isHome === isHome),
     );
     // Loading does not wait for the write. If it fails or another window overwrites it, the next survey repeats it.
     if (added.length > 0)
@@ -144,11 +147,27 @@ export class NoteFolders implements vscode.Disposable {
     return getOrInsert(this.#listsByEntry, entry, () => this.#listFor(entry));
   }
 
+  /** Returns who can read a season's folder. Among those that are not open are the reader's former personal folders. */
+  audienceOf({ uri, kind }: NoteFolder): NoteAudience {
+    if (kind !== "elsewhere") return kind === "personal" ? "personal" : "group";
+    const root = parentOf(uri);
+    const uses = this.#known.filter(({ notes }) => notes === root.toString());
+    const wasHome = baseName(root) === homeFolderName || uses.some(({ isHome }) => isHome);
+    return wasHome && uses.every(({ group }) => group === undefined) ? "personal" : "group";
+  }
+
+  /** Returns the open folder that takes a session's shared notes. A guide or a PDF has one only by a setting. */
+  groupFolderOf(entry: SessionEntry): NoteFolder | undefined {
+    const folders = this.foldersOf(entry);
+    return (entry.origin === "workspace" ? folders : [folders[0]]).find(({ kind }) => kind === "workspace");
+  }
+
   /** Sessions with the same folders share one list. */
   #listFor(entry: SessionEntry): NoteFolderList {
     const { origin, folder, seasonName, formerSeasonName, season, pdf } = entry;
     const key = [folder, seasonName, formerSeasonName, season.uid, pdf?.roots, pdf?.foreignRoots].join("\n");
     return getOrInsert(this.#lists, key, () => {
+      if (entry.removed) return this.#foldersOfRemoved(entry.removed.root, seasonName);
       if (origin === "workspace") return this.#groupFolders(entry);
       const first = pdf ? this.rootForPaper(pdf) : this.#rootForGuide(seasonName);
       const roots = [first, personal(this.home), ...this.roots].filter(
@@ -226,10 +245,7 @@ export class NoteFolders implements vscode.Disposable {
     );
     const shared = isWritable(folder) ? names.map((name) => inside(root, name)) : [];
     // Two groups may both have a "spring". A uid also identifies the season in a clone with another name.
-    const groups = [
-      ...(season.uid ? [hashText(season.uid).slice(0, 6)] : []),
-      baseName(folder).replaceAll(":", "") || "group",
-    ];
+    const groups = [...(season.uid ? [hashText(season.uid).slice(0, 6)] : []), groupNameOf(folder)];
     const own = uniqueBy([personal(this.home), ...this.roots], (each) => each.uri.toString())
       .filter((each) => each.kind !== "workspace")
       .flatMap((each) =>
@@ -237,6 +253,13 @@ export class NoteFolders implements vscode.Disposable {
       );
     const all = this.sharingIn(folder).isShared ? [...shared, ...own] : [...own, ...shared];
     return listOf([...all, ...names.map((name) => inside(this.#storage, name))], this.#storage);
+  }
+
+  /** Notes in a group's folder need a personal one to move to. */
+  #foldersOfRemoved(rootUri: string, name: string): NoteFolderList {
+    const root = this.roots.find(({ uri }) => uri.toString() === rootUri) ?? personal(this.home);
+    if (root.kind === "personal") return [inside(root, name)];
+    return [inside(root, name), inside(personal(this.home), `${name} (${groupNameOf(parentOf(root.uri))})`)];
   }
 
   #shared(uri: vscode.Uri, kind: "workspace" | "elsewhere"): NoteFolder {
@@ -262,6 +285,8 @@ export class NoteFolders implements vscode.Disposable {
 const rootsKey = (): string => `idsrg.noteFolders ${vscode.env.remoteName ?? "local"}`;
 const sharingKey = (root: vscode.Uri): string =>
   `idsrg.noteSharing ${vscode.env.remoteName ?? "local"} ${String(root)}`;
+
+const groupNameOf = (folder: vscode.Uri): string => baseName(folder).replaceAll(":", "") || "group";
 
 const personal = (uri: vscode.Uri): NoteFolder => ({ uri, kind: "personal", member: "" });
 const inside = (root: NoteFolder, name: string): NoteFolder => ({ ...root, uri: vscode.Uri.joinPath(root.uri, name) });

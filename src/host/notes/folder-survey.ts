@@ -9,10 +9,12 @@ import { type FileId, fileIdIn, originalName, parseFileId } from "../../reading/
 import { mayHaveNotes, noteBlocks, parseNotesFile } from "../../reading/notes/notes-file";
 import { markdownFor, type NoteFiles, noteFilesFor } from "../library/note-locations";
 import { draftTarget } from "../platform/atomic-write";
-import type { FileCache } from "../platform/file-cache";
+import { familyOf, type FileCache } from "../platform/file-cache";
 import { baseName, contains, filesUnder, isVisibleFolder, parentOf, readText } from "../platform/files";
 import { ignoring } from "../../wire/failures";
 import { Queue } from "../../wire/queue";
+import { type RecordedPaper, recordedPapers } from "../../reading/notes/recorded-papers";
+import { standaloneSeasonName } from "../library/built-in-sessions";
 
 export interface SurveyedFiles extends NoteFiles {
   readonly id: FileId;
@@ -20,6 +22,13 @@ export interface SurveyedFiles extends NoteFiles {
   readonly isInferred: boolean;
   /** Set if only the anchors exist. */
   readonly isMissing: boolean;
+}
+
+/** A notes file as it describes itself, whether or not its session exists. */
+export interface DescribedFiles extends NoteFiles {
+  readonly root: vscode.Uri;
+  readonly id: FileId;
+  readonly papers: readonly RecordedPaper[];
 }
 
 export interface NoteHolder {
@@ -36,6 +45,8 @@ interface Sighting {
   readonly isInferred: boolean;
   /** A Markdown file is parsed only if it has been parted from its anchors. */
   readonly noteIds: () => readonly string[];
+  /** Only anchors record these. */
+  readonly papers?: readonly RecordedPaper[];
 }
 
 interface SurveyOptions {
@@ -66,6 +77,8 @@ export class FolderSurvey {
   /** By URI. */
   readonly #sightings = new Map<string, Sighting>();
   #byKey = new Map<string, SurveyedFiles[]>();
+  /** The files in seasons' folders that have notes but neither an id nor anchors, so that only their names count. */
+  #unidentified: readonly SurveyedFiles[] = [];
   /** In lower case, since some file systems ignore it. */
   #paths = new Set<string>();
   #hasSearched = false;
@@ -93,6 +106,16 @@ export class FolderSurvey {
     const hasNotes = ({ anchors }: NoteFiles): boolean =>
       (this.#sightings.get(String(anchors))?.noteIds().length ?? 0) > 0;
     return [...this.#byKey.values()].flat().some((files) => files.isMissing && hasNotes(files));
+  }
+
+  get all(): readonly DescribedFiles[] {
+    return [...this.#byKey.values(), this.#unidentified]
+      .flat()
+      .filter(({ isMissing }) => !isMissing)
+      .map(({ markdown, anchors, id }) => {
+        const { papers = [] } = this.#sightings.get(String(anchors)) ?? {};
+        return { root: this.#root, markdown, anchors, id, papers };
+      });
   }
 
   filesWith(key: string): readonly SurveyedFiles[] {
@@ -215,16 +238,20 @@ export class FolderSurvey {
 
   #readAnchors(uri: vscode.Uri, text: string): Sighting {
     const file = parseAnchorsFile(text) ?? {};
-    const id = parseFileId(stringOrEmpty(file["id"]));
+    const written = parseFileId(stringOrEmpty(file["id"]));
     const noteIds = anchoredNoteIds(file);
     const sibling = markdownFor(uri);
-    if (id) return { uri, sibling, id, isInferred: false, noteIds: () => noteIds };
-    const parent = parentOf(uri);
-    const isInSeason =
-      String(parentOf(parent)) === String(this.#root) && this.#options.isSeasonFolder(baseName(parent));
     const stem = baseName(uri).slice(0, -anchorsEnd.length);
-    const inferred = inferFileId(file, stem, isInSeason ? baseName(parent) : undefined);
-    return { uri, sibling, id: inferred, isInferred: true, noteIds: () => noteIds };
+    const id = written ?? inferFileId(file, stem, this.#seasonFolderOf(uri));
+    const papers = recordedPapers(file, id?.folder === standaloneSeasonName ? id.session : undefined);
+    return { uri, sibling, id, isInferred: !written, noteIds: () => noteIds, papers };
+  }
+
+  /** Returns the name of the season's folder that a file is directly in, if any. */
+  #seasonFolderOf(file: vscode.Uri): string | undefined {
+    const parent = parentOf(file);
+    const name = baseName(parent);
+    return String(parentOf(parent)) === String(this.#root) && this.#options.isSeasonFolder(name) ? name : undefined;
   }
 
   /** Pairs each Markdown file with its anchors, which stay behind when a vault's editor renames it. */
@@ -246,18 +273,22 @@ export class FolderSurvey {
       return written.length === 0 ? undefined : [...strays].find((stray) => holdsMostOf(written, stray.noteIds()));
     };
     const byKey = new Map<string, SurveyedFiles[]>();
+    const unidentified: SurveyedFiles[] = [];
     for (const markdown of markdownFiles) {
       const anchors = anchorsFor(markdown);
       const { id, isInferred } = markdown.id || !anchors ? markdown : anchors;
       if (anchors) unclaimed.delete(anchors);
-      const anchorsUri = anchors?.uri ?? markdown.sibling;
-      if (id)
-        addToGroup(byKey, keyOf(id), { markdown: markdown.uri, anchors: anchorsUri, id, isInferred, isMissing: false });
+      const files = { markdown: markdown.uri, anchors: anchors?.uri ?? markdown.sibling, isInferred, isMissing: false };
+      if (id) addToGroup(byKey, keyOf(id), { ...files, id });
+      const folder = id ? undefined : this.#seasonFolderOf(markdown.uri);
+      if (folder !== undefined && markdown.noteIds().length > 0)
+        unidentified.push({ ...files, id: { folder, session: familyOf(baseName(markdown.uri)), member: "" } });
     }
     for (const { uri, sibling, id, isInferred } of this.#hasSearched ? unclaimed : [])
       if (id) addToGroup(byKey, keyOf(id), { markdown: sibling, anchors: uri, id, isInferred, isMissing: true });
     const before = this.#byKey;
     this.#byKey = byKey;
+    this.#unidentified = unidentified;
     this.#paths = new Set(all.map(({ uri }) => uri.path.toLowerCase()));
     const keys = new Set([...before.keys(), ...byKey.keys()]);
     this.#options.onChange([...keys].filter((key) => describe(before.get(key)) !== describe(byKey.get(key))));

@@ -11,7 +11,7 @@ import { filesAt, type NoteFiles, ownFilesIn, stemOf } from "../library/note-loc
 import { isNamedAfter, paperFileStem } from "../library/notes-path";
 import { familyOf, type FileCache } from "../platform/file-cache";
 import { baseName, isSameFolder, parentOf, userHome } from "../platform/files";
-import { FolderSurvey, keyOf, type NoteHolder, type SurveyedFiles } from "./folder-survey";
+import { type DescribedFiles, FolderSurvey, keyOf, type NoteHolder, type SurveyedFiles } from "./folder-survey";
 
 export interface FoundFiles extends NoteFiles {
   /** The id that the file has or, at its next save, gets. */
@@ -20,7 +20,7 @@ export interface FoundFiles extends NoteFiles {
   readonly isMissing: boolean;
 }
 
-type Layout = Pick<NoteFolders, "usedRoots" | "isApart" | "placeOf">;
+type Layout = Pick<NoteFolders, "roots" | "usedRoots" | "isApart" | "placeOf">;
 
 const isPersonalSeasonFolder = (name: string): boolean =>
   name === standaloneSeasonName || builtInSeasons.some(({ folder }) => folder === name) || / \(.+\)$/.test(name);
@@ -77,6 +77,15 @@ export class NoteFileFinder implements vscode.Disposable {
     const texts = await Promise.all(others.map(({ markdown }) => this.#files.read(markdown)));
     const present = others.filter((_, at) => texts[at] && !isOtherSessions(fileIdIn(texts[at]), folder, entry));
     return ranked([...surveyed, ...present], folder, entry);
+  }
+
+  /** Returns the notes files in every root that is in use. */
+  async all(): Promise<readonly DescribedFiles[]> {
+    const surveys = this.#layout.roots.flatMap(
+      (root) => this.#surveyOf({ ...root, uri: vscode.Uri.joinPath(root.uri, standaloneSeasonName) }) ?? [],
+    );
+    await Promise.all(surveys.map(({ settled }) => settled));
+    return surveys.flatMap(({ all }) => all);
   }
 
   /** Returns the files for the reader's new notes in a folder, which may not exist yet. */

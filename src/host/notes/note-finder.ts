@@ -10,6 +10,7 @@ import { allSessions, findSession, type SessionEntry } from "../library/catalogu
 import type { SessionLibrary } from "../library/library";
 import type { NoteStore } from "./note-store";
 import { lazy } from "../platform/lazy";
+import { areSameNotes, libraryNotes } from "./library-notes";
 
 export interface LostNote {
   readonly candidate: NoteTarget | undefined;
@@ -57,14 +58,15 @@ export class NoteFinder {
     const entries = allSessions(catalogue);
     const index = (this.#index ??= new finding.SearchIndex(builtInLabs.map(searchableLab)));
     const uris = new Set(entries.map(({ uri }) => uri));
-    const lists = await Promise.all(entries.map((entry) => this.#notes.notesOf(entry)));
+    const { sessions } = await libraryNotes(this.#notes, this.#library);
+    const lists = new Map(sessions.map(({ entry, notes }) => [entry.uri, notes]));
     index.keepOnly(uris);
     for (const uri of this.#indexed.keys()) if (!uris.has(uri)) this.#indexed.delete(uri);
-    for (const [at, entry] of entries.entries()) {
+    for (const entry of entries) {
       if (token.isCancellationRequested) break;
-      const notes = lists[at] ?? [];
+      const notes = lists.get(entry.uri) ?? [];
       const before = this.#indexed.get(entry.uri);
-      if (before?.session === entry.session && before.notes === notes) continue;
+      if (before?.session === entry.session && areSameNotes(before.notes, notes)) continue;
       index.update(entry.uri, finding.searchableSession(entry.session), this.#page(entry, finding), notes);
       this.#indexed.set(entry.uri, { session: entry.session, notes });
     }

@@ -5,7 +5,7 @@ import { getOrInsert, memoize, uniqueBy } from "../../base/maps";
 import { anchoredNoteIds, parseAnchorsFile, summaryAnchorOf } from "../../reading/notes/anchors-file";
 import { fileIdIn, isConflictCopy, originalName } from "../../reading/notes/file-identity";
 import { notesOfBothSides } from "../../reading/notes/git-conflict";
-import { copyKey, type Note } from "../../reading/notes/note";
+import { copyKey, type Note, type NoteAudience } from "../../reading/notes/note";
 import { noteHeadingLine, type NoteFileContents, parseFiles, readNotes } from "../../reading/notes/notes";
 import { noteBlocks } from "../../reading/notes/notes-file";
 import { readSummary } from "../../reading/notes/summary";
@@ -18,12 +18,12 @@ import type { NoteFolder, NoteFolderList, NoteFolders } from "../library/note-fo
 import { markdownFor, type NoteFiles, noteFilesFor, stemOf, summaryIdOf } from "../library/note-locations";
 import { familyOf, type FileCache } from "../platform/file-cache";
 import { baseName, parentOf } from "../platform/files";
-import type { NoteHolder } from "./folder-survey";
+import type { DescribedFiles, NoteHolder } from "./folder-survey";
 import { NoteDiagnostics } from "./note-diagnostics";
 import { type FoundFiles, NoteFileFinder } from "./note-file-finder";
 import { watchFilesIn, watchFolder } from "../platform/watch-file";
 
-interface NotesFile extends NoteFiles {
+export interface NotesFile extends NoteFiles {
   readonly texts: NoteFileContents;
   /** The summary, if there is one, comes first. */
   readonly notes: readonly Note[];
@@ -56,10 +56,12 @@ interface Troubles {
 }
 
 interface FolderNotes extends Troubles {
+  /** The URIs of the session's Markdown files, including those that are not shown. */
+  readonly claimed: readonly string[];
   readonly files: readonly NotesFile[];
 }
 
-interface SessionNotes extends Troubles {
+interface SessionNotes extends FolderNotes {
   /** The files that are not empty, the one for new notes first. */
   readonly files: readonly NotesFile[];
   readonly notes: readonly Note[];
@@ -79,7 +81,10 @@ export interface AnnotatedSession {
   readonly notes: readonly Note[];
 }
 
-export type NoteLayout = Pick<NoteFolders, "foldersOf" | "onDidChange" | "usedRoots" | "isApart" | "placeOf">;
+export type NoteLayout = Pick<
+  NoteFolders,
+  "audienceOf" | "foldersOf" | "groupFolderOf" | "home" | "roots" | "onDidChange" | "usedRoots" | "isApart" | "placeOf"
+>;
 
 const changeDelayMs = 50;
 
@@ -132,6 +137,16 @@ export class NoteIndex implements vscode.Disposable {
     return (await this.#indexed(entry).loaded).files;
   }
 
+  /** Whether a file is one of a session's, even if it is a copy or another member's and therefore not shown. */
+  async isFileOf(entry: SessionEntry, markdown: vscode.Uri): Promise<boolean> {
+    return (await this.#indexed(entry).loaded).claimed.includes(String(markdown));
+  }
+
+  /** Returns every notes file, whether or not its session exists. */
+  allFiles(): Promise<readonly DescribedFiles[]> {
+    return this.finder.all();
+  }
+
   troublesOf(entry: SessionEntry): Promise<Troubles> {
     return this.#indexed(entry).loaded;
   }
@@ -161,6 +176,17 @@ export class NoteIndex implements vscode.Disposable {
   personalFilesOf(entry: SessionEntry): NoteFiles {
     const folders = this.layout.foldersOf(entry);
     return this.finder.destinationIn(folders.find(({ kind }) => kind === "personal") ?? folders[0], entry);
+  }
+
+  /** Returns the files for the notes that the reader shares. Undefined if the session has no group that is open. */
+  groupFilesOf(entry: SessionEntry): NoteFiles | undefined {
+    const folder = this.layout.groupFolderOf(entry);
+    return folder && this.finder.destinationIn(folder, entry);
+  }
+
+  audienceOf(entry: SessionEntry, files: NoteFiles): NoteAudience {
+    const folder = this.folderOf(entry, files.markdown);
+    return folder ? this.layout.audienceOf(folder) : "group";
   }
 
   /** Returns the kind of folder that holds a pair of a session's files. */
@@ -296,6 +322,7 @@ export class NoteIndex implements vscode.Disposable {
     // Two clones of a repository hold the same notes.
     return {
       files: sorted,
+      claimed: found.flatMap(({ claimed }) => claimed),
       missing: found.flatMap(({ missing }) => missing),
       copies: found.flatMap(({ copies }) => copies),
       notes: uniqueBy(
@@ -314,7 +341,8 @@ export class NoteIndex implements vscode.Disposable {
     else if (isOpen) this.files.watch(folder.uri, watchFilesIn);
     const authorOf = ({ id: { member } }: FoundFiles) =>
       member === "" || member === folder.member ? undefined : member;
-    const found = (await this.finder.filesIn(folder, entry)).filter((each) => isOpen || authorOf(each) === undefined);
+    const all = await this.finder.filesIn(folder, entry);
+    const found = all.filter((each) => isOpen || authorOf(each) === undefined);
     for (const file of found.flatMap(({ markdown, anchors }) => [markdown, anchors])) {
       this.#addReader(parentOf(file), baseName(file), entry);
       if (folder.kind === "personal") this.files.watch(parentOf(file), watchFilesIn);
@@ -343,6 +371,7 @@ export class NoteIndex implements vscode.Disposable {
     );
     const shown = originals.flatMap(({ file }) => file.notes);
     return {
+      claimed: all.map(({ markdown }) => String(markdown)),
       files: originals.map(({ file }) => file),
       missing: gone.flatMap((each) => missingFile(each.found, each.file.texts.anchors, folder, shown) ?? []),
       copies: (await Promise.all(copies)).flat(),
@@ -373,7 +402,8 @@ export class NoteIndex implements vscode.Disposable {
   #forgetSessions(ids: ReadonlySet<string>): void {
     const affected = ids.size === 0 ? [] : [...this.#sessions].filter(([, { session }]) => ids.has(session.id));
     for (const [uri] of affected) this.#sessions.delete(uri);
-    if (affected.length > 0) this.notify();
+    // A file whose session is gone may still be on an open paper.
+    if (ids.size > 0) this.notify();
   }
 
   /** Returns whether any session has read the file. */

@@ -2,7 +2,7 @@
 // picture that was pasted into a note is named "OTHER-ID.pasted.png".
 import * as vscode from "vscode";
 import type { Note } from "../../reading/notes/note";
-import type { NoteChange } from "../../reading/notes/note-change";
+import type { NoteChange, NoteFields } from "../../reading/notes/note-change";
 import { folderAt } from "../platform/editor-file";
 import { baseName, exists, parentOf } from "../platform/files";
 import { writeFile } from "../platform/group-gate";
@@ -53,16 +53,23 @@ export interface Relinking {
 }
 
 /** Makes the links to a note's pasted pictures work in another file. */
-export const withPastedLinks = <N extends { readonly body?: string | undefined }>(note: N, paths: Relinking): N => {
+const withPastedLinks = <N extends { readonly body?: string | undefined }>(note: N, paths: Relinking): N => {
   const body = note.body?.replaceAll(/(?<=\]\()[^\s()]+(?=\/n-[\w-]+\.pasted\.png\))/g, (path) =>
     paths.from.includes(path) ? paths.to : path,
   );
   return body === note.body ? note : { ...note, body };
 };
 
-export function changeWithPastedLinks(change: NoteChange, paths: Relinking): NoteChange {
+/** Makes all of a note's pictures work in another file, including the image of its area. */
+export function withPictureLinks<N extends Pick<Note, "body" | "citation">>(note: N, paths: Relinking): N {
+  const { citation } = note;
+  const picture = citation?.picture?.replace(/^.*(?=\/)/, (path) => (paths.from.includes(path) ? paths.to : path));
+  return withPastedLinks(picture === citation?.picture ? note : { ...note, citation: { ...citation, picture } }, paths);
+}
+
+export function changeWithPictureLinks(change: NoteChange, paths: Relinking): NoteChange {
   if (change.kind === "delete") return change;
-  if (change.kind === "add") return { ...change, note: withPastedLinks(change.note, paths) };
+  if (change.kind === "add") return { ...change, note: withPictureLinks(change.note, paths) };
   const base = change.base && withPastedLinks(change.base, paths);
   return { ...change, fields: withPastedLinks(change.fields, paths), base };
 }
@@ -81,11 +88,16 @@ export async function movePictures(
       await movePicture(vscode.Uri.joinPath(source, name), vscode.Uri.joinPath(target, name));
 }
 
-/** A picture is pasted into the personal folder, and reaches a group's only with a note that the group may read. */
-export async function sharePastedPictures(body: string, personal: vscode.Uri, shared: vscode.Uri): Promise<void> {
-  for (const name of pastedIn(body)) {
-    const target = vscode.Uri.joinPath(shared, name);
-    const bytes = (await exists(target)) ? undefined : await readPicture(personal, name);
-    if (bytes) await writeFile(target, bytes);
+/** A picture starts in the personal folder, and is copied to a group's only with a note that the group may read. */
+export async function copyPictures(
+  { body = "", citation }: NoteFields,
+  source: vscode.Uri,
+  target: vscode.Uri,
+): Promise<void> {
+  const area = citation?.picture === undefined ? [] : [nameIn(citation.picture)];
+  for (const name of [...pastedIn(body), ...area]) {
+    const copy = vscode.Uri.joinPath(target, name);
+    const bytes = (await exists(copy)) ? undefined : await readPicture(source, name);
+    if (bytes) await writeFile(copy, bytes);
   }
 }

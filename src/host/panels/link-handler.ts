@@ -11,6 +11,7 @@ import { parseWebLink } from "../../wire/site-links";
 import type { NoteStore } from "../notes/note-store";
 import type { PaperPanels } from "./paper/paper-panels";
 import type { ReaderPanels } from "./session/reader-panels";
+import { libraryNotes } from "../notes/library-notes";
 
 interface LinkDependencies {
   readonly library: SessionLibrary;
@@ -93,7 +94,11 @@ export class LinkHandler implements vscode.UriHandler {
     const { library, papers } = this.#dependencies;
     const catalogue = await library.annotatable();
     const hasPaper = (entry: SessionEntry): boolean => entry.session.readings.some((reading) => reading.id === id);
-    const owner = note === undefined ? undefined : (await this.#findNote(catalogue, note, id))?.entry;
+    const found = note === undefined ? undefined : await this.#findNote(catalogue, note, id);
+    const owner = found?.entry;
+    // The link names the reading of a session that has gone, and the note is now shown with another.
+    const reading = owner?.session.readings.find((each) => each.id === found?.note.citation?.reading);
+    if (owner && reading && !hasPaper(owner)) return papers.open(owner, reading.id, { note });
     const listing = (await library.openable()).filter(hasPaper);
     const entry =
       owner && hasPaper(owner) ? owner : (listing.find((each) => each.session.id === (session ?? id)) ?? listing[0]);
@@ -111,6 +116,11 @@ export class LinkHandler implements vscode.UriHandler {
     const likely = all.filter((entry) => entry.session.id === session);
     for (const entry of [...likely, ...all.filter((other) => !likely.includes(other))]) {
       const note = (await this.#dependencies.notes.notesOf(entry)).find((each) => each.id === id);
+      if (note) return { entry, note };
+    }
+    for (const { entry, notes } of (await libraryNotes(this.#dependencies.notes, this.#dependencies.library))
+      .sessions) {
+      const note = notes.find((each) => each.id === id);
       if (note) return { entry, note };
     }
     return undefined;

@@ -1,17 +1,19 @@
-// The Notes view: unattached notes first, then the others by session, the most recently annotated first. Sessions with
-// no notes that pass the filter are omitted.
+// The Notes view: unattached notes first, then the others by session in the library's order, then the files that match
+// no session or paper. Sessions with no notes that pass the filter are omitted.
 import * as vscode from "vscode";
 import { type Facet, facetsOf, matchesFilter, parseStoredFilter } from "../../reading/notes/notes-filter";
 import { tabTitle } from "../library/session-names";
 import type { Note } from "../../wire/reader";
 import { commandId } from "../platform/commands";
-import { allSessions, type SessionEntry } from "../library/catalogue";
+import type { SessionEntry } from "../library/catalogue";
 import type { SessionLibrary } from "../library/library";
 import type { StateStore } from "../library/progress";
 import type { LostNote, NoteFinder } from "../notes/note-finder";
 import { notePreview, describeNoteTarget } from "../notes/note-previews";
-import type { AnnotatedSession } from "../notes/note-index";
+import { type AnnotatedSession, compareDescending, lastWritten } from "../notes/note-index";
 import type { NoteStore } from "../notes/note-store";
+import { formatCount } from "../../base/text";
+import { areSameNotes, type LibraryNotes, libraryNotes, type UnmatchedFile } from "../notes/library-notes";
 
 interface NoteNode {
   readonly kind: "note";
@@ -29,6 +31,8 @@ export type NotesNode =
   | SessionNotesNode
   | { readonly kind: "lost"; readonly notes: readonly NoteNode[] }
   | { readonly kind: "earlier"; readonly sessions: readonly AnnotatedSession[]; readonly isFiltered: boolean }
+  | { readonly kind: "unmatched"; readonly files: readonly UnmatchedFile[] }
+  | { readonly kind: "file"; readonly file: UnmatchedFile }
   | NoteNode;
 
 /** Further sessions are folded into one row, which also keeps the cost of a refresh constant. */
@@ -44,7 +48,7 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
   readonly onDidChangeTreeData = this.#changed.event;
   readonly #subscriptions: vscode.Disposable;
   /** What the rows were built from. Undefined from a refresh until the editor asks for them, as it does if visible. */
-  #shown: Promise<readonly AnnotatedSession[]> | undefined;
+  #shown: Promise<LibraryNotes> | undefined;
   /** The URI of the session that is being read. */
   #current: string | undefined;
 
@@ -85,19 +89,20 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
   async #refreshIfChanged(): Promise<void> {
     if (!this.#shown) return;
     const [shown, current] = await Promise.all([this.#shown, this.#annotated()]);
-    const isSame = ({ entry, notes }: AnnotatedSession, at: number): boolean =>
-      entry.session === shown[at]?.entry.session && notes === shown[at].notes;
-    if (shown.length !== current.length || !current.every(isSame)) this.refresh();
+    if (!areSame(shown.sessions, current.sessions) || !areSame(shown.unmatched, current.unmatched)) this.refresh();
   }
 
-  async #annotated(): Promise<readonly AnnotatedSession[]> {
-    return this.#notes.annotated(allSessions(await this.#library.annotatable()));
+  #annotated(): Promise<LibraryNotes> {
+    return libraryNotes(this.#notes, this.#library);
   }
 
   async getChildren(node?: NotesNode): Promise<NotesNode[]> {
     switch (node?.kind) {
       case "note":
+      case "file":
         return [];
+      case "unmatched":
+        return node.files.map((file) => ({ kind: "file", file }));
       case "lost":
         return [...node.notes];
       case "earlier":
@@ -112,7 +117,9 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
   async #roots(): Promise<NotesNode[]> {
     const { filter } = this;
     this.#shown ??= this.#annotated();
-    const visible = filtered(await this.#shown, filter);
+    const shown = await this.#shown;
+    const visible = filtered(shown.sessions, filter);
+    const unmatched = filtered(shown.unmatched, filter);
     const lost: NoteNode[] = [];
     const attached: AnnotatedSession[] = [];
     for (const session of visible) {
@@ -128,15 +135,18 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
         if (found.has(note.id)) lost.push({ kind: "note", entry, note, lost: found.get(note.id) });
       if (rest.length > 0) attached.push({ entry, notes: rest });
     }
-    const open = attached.find(({ entry }) => entry.uri === this.#current) ?? attached[0];
-    const sessions = open ? [open, ...attached.filter((each) => each !== open)] : [];
+    const byRecency = attached.toSorted((one, other) =>
+      compareDescending(lastWritten(one.notes), lastWritten(other.notes)),
+    );
+    const open = attached.find(({ entry }) => entry.uri === this.#current) ?? byRecency[0];
+    const recent = new Set([open, ...byRecency.slice(0, recentMax)]);
+    const earlier = attached.filter((each) => !recent.has(each));
     const isFiltered = filter.length > 0;
     return [
       ...(lost.length === 0 ? [] : [{ kind: "lost" as const, notes: lost }]),
-      ...sessions.slice(0, recentMax).map((each) => sessionNode(each, each === open || isFiltered)),
-      ...(sessions.length > recentMax
-        ? [{ kind: "earlier" as const, sessions: sessions.slice(recentMax), isFiltered }]
-        : []),
+      ...attached.filter((each) => recent.has(each)).map((each) => sessionNode(each, each === open || isFiltered)),
+      ...(earlier.length === 0 ? [] : [{ kind: "earlier" as const, sessions: earlier, isFiltered }]),
+      ...(unmatched.length === 0 ? [] : [{ kind: "unmatched" as const, files: unmatched }]),
     ];
   }
 
@@ -148,6 +158,10 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
         return sessionItem(node);
       case "earlier":
         return earlierItem(node.sessions.length);
+      case "unmatched":
+        return unmatchedItem(node.files.length);
+      case "file":
+        return fileItem(node.file);
       case "note":
         return noteItem(node);
     }
@@ -164,12 +178,18 @@ const sessionNode = (session: AnnotatedSession, isExpanded: boolean): SessionNot
   isExpanded,
 });
 
-function filtered(sessions: readonly AnnotatedSession[], filter: readonly Facet[]): readonly AnnotatedSession[] {
+const areSame = (one: readonly AnnotatedSession[], other: readonly AnnotatedSession[]): boolean =>
+  one.length === other.length &&
+  one.every(
+    ({ entry, notes }, at) => entry.session === other[at]?.entry.session && areSameNotes(notes, other[at].notes),
+  );
+
+function filtered<T extends AnnotatedSession>(sessions: readonly T[], filter: readonly Facet[]): readonly T[] {
   if (filter.length === 0) return sessions;
   return sessions
-    .map(({ entry, notes }) => ({
-      entry,
-      notes: notes.filter((note) => matchesFilter(facetsOf(note, entry.uri), filter)),
+    .map((each) => ({
+      ...each,
+      notes: each.notes.filter((note) => matchesFilter(facetsOf(note, each.entry.uri), filter)),
     }))
     .filter(({ notes }) => notes.length > 0);
 }
@@ -194,6 +214,27 @@ function earlierItem(count: number): vscode.TreeItem {
   return item;
 }
 
+function unmatchedItem(count: number): vscode.TreeItem {
+  const item = new vscode.TreeItem(vscode.l10n.t("Other notes"), vscode.TreeItemCollapsibleState.Expanded);
+  item.id = "unmatched";
+  item.iconPath = new vscode.ThemeIcon("archive");
+  item.description = formatCount(count, "file");
+  item.tooltip = vscode.l10n.t(
+    "The session or paper of these notes has been removed, or is in a folder that is not open.",
+  );
+  return item;
+}
+
+function fileItem({ entry, file: { markdown }, notes }: UnmatchedFile): vscode.TreeItem {
+  const item = new vscode.TreeItem(entry.session.title);
+  item.id = markdown.toString();
+  item.iconPath = new vscode.ThemeIcon("markdown");
+  item.description = formatCount(notes.length, "note");
+  item.tooltip = markdown.fsPath;
+  item.command = { command: "vscode.open", title: vscode.l10n.t("Open"), arguments: [markdown] };
+  return item;
+}
+
 function sessionItem({ entry, notes, isExpanded }: SessionNotesNode): vscode.TreeItem {
   const { uri, session, origin } = entry;
   const { Collapsed, Expanded } = vscode.TreeItemCollapsibleState;
@@ -205,7 +246,7 @@ function sessionItem({ entry, notes, isExpanded }: SessionNotesNode): vscode.Tre
   // The editor remembers by id whether a row is folded.
   item.id = isExpanded ? `${uri}#expanded` : uri;
   item.iconPath = new vscode.ThemeIcon(isPaper ? "file-pdf" : "book");
-  item.description = String(count);
+  item.description = formatCount(count, "note");
   item.contextValue = "notes";
   item.accessibilityInformation = {
     label:

@@ -4,6 +4,7 @@ import type { Public } from "../publishing/privacy";
 import { type ExportedBrief, withItems } from "./export-brief";
 import { escapeRawHtml } from "./raw-html";
 import { escapeMarkdown } from "./text-as-markdown";
+import { withHeadingsDemoted } from "../notes/note-body";
 
 /** `linkBase` completes the links to runs. */
 export function briefAsMarkdown(
@@ -16,7 +17,7 @@ export function briefAsMarkdown(
     ...list.items.flatMap(({ context, text, picture, link }) => [
       context && `> ${line(context)}`,
       picture && `![An area of the page](${picture})`,
-      escapeRawHtml(text, "note"),
+      escapeRawHtml(withHeadingsDemoted(text), "note"),
       link && `[Replay](<${linkBase}${link}>)`,
     ]),
   ]);

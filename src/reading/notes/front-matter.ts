@@ -27,7 +27,7 @@ const formatList = (values: readonly string[]): string => `[${values.map(formatT
 
 export function propertiesOf(
   { title, authors, year, venue, link }: Reading,
-  citekey: string,
+  citekey: string | undefined,
   pdf: string | undefined,
   short = mainTitle(title),
 ): Properties {
@@ -38,8 +38,8 @@ export function propertiesOf(
     venue: venue && formatText(venue),
     url: link && formatText(link),
     pdf: pdf && formatText(pdf),
-    citekey: formatText(citekey),
-    aliases: formatList([...new Set([short, citekey])]),
+    citekey: citekey && formatText(citekey),
+    aliases: citekey && formatList([...new Set([short, citekey])]),
   };
   return Object.fromEntries(
     Object.entries(values).flatMap(([key, value]) => (value ? [[key, `${key}: ${value}`]] : [])),

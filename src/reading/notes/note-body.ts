@@ -16,3 +16,15 @@ export function asSaved(typed: string, saved: string): string {
 }
 
 export const isSavedAs = (typed: string, saved: string): boolean => asSaved(typed, saved) === trimBody(saved);
+
+/** Skips fenced code, and captures the marks of a heading. */
+const headingPattern = /(?<=^|\n) {0,3}(?:(`{3,}(?![^\n]*`)|~{3,})[^]*?(?:\n {0,3}\1|$)|(#{1,6})(?=[ \t]))/g;
+
+/** Shifts a note's headings to level 3 and below, because it lies under a level-2 heading in its file or an export. */
+export function withHeadingsDemoted(body: string): string {
+  const levels = [...body.matchAll(headingPattern)].flatMap(({ 2: marks }) => marks?.length ?? []);
+  const shift = 3 - Math.min(3, ...levels);
+  return body.replaceAll(headingPattern, (whole, _fence, marks?: string) =>
+    marks === undefined ? whole : whole + "#".repeat(Math.min(shift, 6 - marks.length)),
+  );
+}

@@ -5,6 +5,7 @@ import {
   type Citation,
   type HighlightColour,
   type Note,
+  type NoteAudience,
   type NoteContent,
   type NoteKind,
   type NoteTarget,
@@ -12,7 +13,7 @@ import {
 } from "./note";
 import { asSaved, isSavedAs, trimBody } from "./note-body";
 
-export type AddedNote = NoteContent & Pick<Note, "id" | "target" | "creator">;
+export type AddedNote = NoteContent & Pick<Note, "id" | "target" | "creator" | "audience">;
 
 /** Omitted fields stay unchanged. */
 export interface NoteFields {
@@ -25,6 +26,8 @@ export interface NoteFields {
   /** Reattaches the note to another passage. */
   readonly target?: NoteTarget | undefined;
   readonly answers?: string | undefined;
+  /** Moves the note to the folder of that audience. */
+  readonly audience?: NoteAudience | undefined;
 }
 
 /** A note as it was when editing began. Changes made elsewhere since then are merged with the edit. */
@@ -87,6 +90,7 @@ const withFields = (note: Note, fields: NoteFields): Note => ({
   citation: fields.citation === null ? undefined : (fields.citation ?? note.citation),
   target: fields.target ?? note.target,
   answers: fields.answers ?? note.answers,
+  ...(fields.audience && { audience: fields.audience }),
 });
 
 /** A highlight or a citation needs no body. */
@@ -101,8 +105,8 @@ export function inverseChange(change: NoteChange, before: Note | undefined): Not
   if (change.kind === "add") return { kind: "delete", id: change.note.id, seenBody: change.note.body };
   if (!before) return change;
   if (change.kind === "delete") {
-    const { id, kind, done, colour, target, citation, body, answers } = withOwnTag(before);
-    return { kind: "add", note: { id, kind, done, colour, target, citation, body, answers } };
+    const { id, kind, done, colour, target, citation, body, answers, audience } = withOwnTag(before);
+    return { kind: "add", note: { id, kind, done, colour, target, citation, body, answers, audience } };
   }
   const { id, fields, base } = change;
   const original = base ? { ...before, citation: undefined, ...base } : before;
@@ -114,6 +118,7 @@ export function inverseChange(change: NoteChange, before: Note | undefined): Not
     ...(fields.body !== undefined && { body: original.body }),
     ...(fields.citation !== undefined && { citation: original.citation ?? null }),
     ...(fields.target !== undefined && { target: original.target }),
+    ...(fields.audience !== undefined && { audience: before.audience }),
   };
   return { kind: "edit", id, fields: restored, ...(fields.body !== undefined && { base: { kind, body, citation } }) };
 }

@@ -1,5 +1,6 @@
 // A note and its target, in the form in which the extension and its webviews exchange them.
 import type { PdfBox } from "../papers/floats";
+import type { Audience } from "../session/session";
 
 export interface Quote {
   readonly exact: string;
@@ -86,9 +87,17 @@ export interface NoteContent {
  */
 export const noteCovers = ["file", "section", "passage", "comment", "note above", "text below"] as const;
 
+/** Who can read a note: only its writer, or everyone who has the group's folder. */
+export const noteAudiences = ["personal", "group"] as const;
+export type NoteAudience = (typeof noteAudiences)[number];
+
 export interface Note extends NoteContent {
   readonly id: string;
   readonly target: NoteTarget;
+  /** Follows from the folder that holds the note, and is never stored. Absent on a website. */
+  readonly audience?: NoteAudience | undefined;
+  /** Set if the note's group publishes notes on its website. Never stored. */
+  readonly website?: Audience | undefined;
   /** The name of the member who wrote the note. Absent from the user's own notes. */
   readonly author?: string | undefined;
   /** Who wrote the annotation from which the note was imported. The note itself belongs to the user who imported it. */
@@ -111,6 +120,10 @@ export interface Note extends NoteContent {
   readonly created: string;
   readonly modified: string;
 }
+
+/** Whether a note is attached to a paper alone, so that it needs no particular session. */
+export const isOnPaper = ({ citation, target }: Pick<Note, "citation" | "target">): boolean =>
+  citation !== undefined && target.quote === undefined && target.point === undefined;
 
 /** Whether a note is an unfinished to-do or an unanswered question. */
 export function isUnresolved({ kind, done }: Pick<Note, "kind" | "done">): boolean {

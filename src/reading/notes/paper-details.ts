@@ -14,12 +14,22 @@ import { type NoteBlock, noteBlocks, serializeNotesFile } from "./notes-file";
 import { withPageAndColour } from "./notes-heading";
 import { linkLabel, paperLink, sourceName } from "./paper-link";
 import { copiedTags } from "./paper-tags";
+import { uniqueBy } from "../../base/maps";
+import { mainReadings } from "../path/steps";
+import { publicSession } from "../publishing/privacy";
+import { asRecordedPapers, type RecordedPaper } from "./recorded-papers";
 
 export interface DetailsOptions {
   /** The prefix of links to this extension. */
   readonly linkBase: string;
   /** The key of the main paper's BibTeX entry, if that is not its id. */
   readonly citekey?: string | undefined;
+  /** Set if another file holds the reader's notes on the paper, and with them its citation key and aliases. */
+  readonly isSecondary?: boolean | undefined;
+  /** Set if the session no longer exists, so that the file knows more about its paper than `session` does. */
+  readonly keepsProperties?: boolean | undefined;
+  /** The papers that the notes may be on, although the session no longer lists them. */
+  readonly replaced?: readonly RecordedPaper[] | undefined;
   /** The URL of the main paper's PDF. */
   readonly pdf?: string | undefined;
   /** The id by which the file is found. */
@@ -36,13 +46,15 @@ const stringsIn = (value: unknown): Properties =>
 export function withPaperDetails(
   texts: NoteFileContents,
   session: Session,
-  { linkBase, citekey, pdf, id: fileId, tags, formerTags }: DetailsOptions,
+  { linkBase, citekey, pdf, id: fileId, tags, formerTags, isSecondary, keepsProperties, replaced = [] }: DetailsOptions,
 ): NoteFileContents {
   const file = parseFiles(texts, session);
   const { anchors } = file;
   if (!anchors || texts.markdown === "" || reasonNotToWrite(texts, anchors) !== undefined) return texts;
   const main = session.readings.find(({ id }) => id === session.paper);
-  const properties = main ? propertiesOf(main, citekey ?? main.id, pdf, session.short) : {};
+  const written = stringsIn(anchors["properties"]);
+  const wanted = main ? propertiesOf(main, isSecondary ? undefined : (citekey ?? main.id), pdf, session.short) : {};
+  const properties = keepsProperties ? written : wanted;
   const notes = new Map(readNotes(texts.markdown, texts.anchors, session).notes.map((note) => [note.id, note]));
   const cited = new Set([...notes.values()].map(({ citation }) => citation?.reading));
   const sources = Object.fromEntries(
@@ -74,13 +86,18 @@ export function withPaperDetails(
   const described = { ...file, parts };
   const [wasHeading, isHeading] = [file, described].map((each) => noteBlocks(each)[0]?.title.startsWith("#"));
   const markdown = serializeNotesFile(wasHeading && !isHeading ? withAnnotationsHeading(described) : described);
-  const written = stringsIn(anchors["properties"]);
+  const subjects = mainReadings(publicSession(session)).map(({ id }) => id);
+  const listed = session.readings
+    .filter(({ id }) => subjects.includes(id) || cited.has(id))
+    .map((reading) => publicSession(session).readings.find(({ id }) => id === reading.id) ?? reading);
+  const papers = uniqueBy([...asRecordedPapers(listed), ...replaced], (paper) => JSON.stringify(paper));
   const detailed = withProperties(markdown, written, properties, file.eol);
-  if (detailed === undefined) return { markdown, anchors: serializeAnchorsFile({ ...completed, id: fileId, sources }) };
+  if (detailed === undefined)
+    return { markdown, anchors: serializeAnchorsFile({ ...completed, id: fileId, sources, papers }) };
   const tagged = tags ? withTagChange(detailed, formerTags ?? copiedTags(anchors), tags, file.eol) : detailed;
   const copied = tags && { tags: tags.length === 0 ? undefined : tags };
   return {
     markdown: fileId === undefined ? tagged : withFileId(tagged, fileId, file.eol),
-    anchors: serializeAnchorsFile({ ...completed, id: fileId, properties, ...copied, sources }),
+    anchors: serializeAnchorsFile({ ...completed, id: fileId, properties, ...copied, sources, papers }),
   };
 }

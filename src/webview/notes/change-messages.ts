@@ -20,9 +20,11 @@ export interface ChangeWording {
 
 const mergedMessage = "This note was changed elsewhere while you were editing it. Both changes have been kept.";
 
+export const hasComment = ({ body }: Note): boolean => /%%|<!--/.test(body);
+
 /** Names text that the reader may not expect to go with a note, since it may have been typed into the file. */
 function deletedText(note: Note | undefined): string {
-  if (/%%|<!--/.test(note?.body ?? "")) return " and its hidden comment";
+  if (note && hasComment(note)) return " and its hidden comment";
   return note?.kind === "highlight" && note.body !== "" ? " and its text" : "";
 }
 
@@ -34,9 +36,14 @@ export function describeChange({ change, before, after }: SavedChange): ChangeWo
     status,
   });
   const saved = kind === "highlight" ? "Highlighted." : `${label} saved.`;
-  if (change.kind === "add") return wording("adding", saved);
+  const readers = after?.website ? `the group and its ${after.website} website` : "the group";
+  const shared = after?.audience === "group" ? `${label} shared with ${readers}.` : undefined;
+  if (change.kind === "add") return wording("adding", shared ?? saved);
   if (change.kind === "delete") return wording("deleting", `${label}${deletedText(before)} deleted.`);
   const { body, done, colour } = change.fields;
+  if (shared && before?.audience !== "group") return wording("sharing", shared);
+  if (!shared && before?.audience === "group")
+    return wording("unsharing", "Moved to your personal folder. Earlier commits or backups may still have it.");
   if (body !== undefined) return wording("editing", isSavedAs(body, after?.body ?? body) ? saved : mergedMessage);
   if (done !== undefined) return wording(done ? "ticking" : "unticking", "");
   return colour ? wording("recolouring", "Colour changed.") : wording("adjusting", `${label} adjusted.`);

@@ -1,7 +1,8 @@
-// What a note's text area does besides typing: bold and italics by key, and pictures from the clipboard.
+// What a note's text area does besides typing: bold and italics by key, lists, and pasted pictures.
 import { htmlElement } from "../platform/html-element";
 import { commandKeyOf } from "../platform/shortcuts";
 import { ignoring } from "../../wire/failures";
+import { listContinuation } from "./typed-markdown";
 
 /** Stores a PNG, and returns its path from the notes file. */
 export type StorePicture = (bytes: Uint8Array) => Promise<string>;
@@ -44,6 +45,17 @@ export function toggleEmphasis(area: HTMLTextAreaElement, event: KeyboardEvent):
     type(area, mark + words + mark);
     area.setSelectionRange(start + width, end + width);
   }
+}
+
+/** Shift+Enter starts a plain line. */
+export function continueList(area: HTMLTextAreaElement, event: KeyboardEvent): void {
+  const { key, shiftKey, ctrlKey, metaKey, altKey, isComposing } = event;
+  if (key !== "Enter" || shiftKey || ctrlKey || metaKey || altKey || isComposing) return;
+  const continuation = listContinuation(area.value, area.selectionStart);
+  if (!continuation) return;
+  event.preventDefault();
+  area.setSelectionRange(continuation.start, area.selectionEnd);
+  type(area, continuation.text);
 }
 
 /** Returns the picture on the clipboard, unless it merely accompanies text, as a copied spreadsheet cell's does. */

@@ -13,6 +13,10 @@ import {
   pointAt,
   targetAt,
 } from "./note-location";
+import { isSummary, type NoteAudience } from "../../reading/notes/note";
+import { withHeadingsDemoted } from "../../reading/notes/note-body";
+import { type PrivacyCause, privacyOf } from "../../reading/publishing/privacy";
+import { defaultAudience } from "./page-group";
 
 export const newNoteId = (): string => `n-${idFromBytes(crypto.getRandomValues(new Uint8Array(10)))}`;
 
@@ -48,15 +52,17 @@ export const emptyDraft = (kind: Note["kind"], location: NoteLocation): NoteDraf
   kind,
   target: draftTarget(location),
   text: "",
+  audience: defaultAudience(),
 });
 
 /** Returns the draft for editing an existing note. */
 export function draftFromNote(note: AddedNote, { isPaper, locationOf }: NoteLocator): NoteDraft {
-  const { id, kind, body, done, colour } = note;
+  const { id, kind, body, done, colour, audience } = note;
   const target = draftTarget(locationOf(note));
   // In a paper, only a passage's quotation can be changed.
   const citation = isPaper && !(target.quote && note.citation?.around) ? undefined : note.citation;
-  return { key: id, id, kind, target, text: body, done, colour, citation, base: { kind, body, citation } };
+  const base = { kind, body, citation };
+  return { key: id, id, kind, target, text: body, done, colour, citation, base, audience, baseAudience: audience };
 }
 
 /** Returns whether there is nothing to save. A highlight needs no text, and a citation counts as content. */
@@ -72,7 +78,8 @@ export function hasUnsavedChanges({ text, citation, base }: NoteDraft): boolean 
 
 /** Returns whether finishing the draft saves anything, rather than just closing its editor. */
 export const needsSaving = (draft: NoteDraft): boolean =>
-  !isEmptyDraft(draft) && (draft.kind !== draft.base?.kind || hasUnsavedChanges(draft));
+  !isEmptyDraft(draft) &&
+  (draft.kind !== draft.base?.kind || draft.audience !== draft.baseAudience || hasUnsavedChanges(draft));
 
 /** Returns whether one of the user's notes already says what the draft says, in the same place. */
 export function isAlreadySaved(draft: NoteDraft, notes: readonly Note[]): boolean {
@@ -82,12 +89,31 @@ export function isAlreadySaved(draft: NoteDraft, notes: readonly Note[]): boolea
   return notes.some((note) => note.author === undefined && summary(note, note.body) === wanted);
 }
 
+/**
+ * Returns the audience that a draft's editor shows. "Group" holds only if the reader chose it for this draft, or if the
+ * note is still the group's, so that a draft never shares a note again that was withdrawn elsewhere.
+ */
+export function audienceOfDraft({ audience, baseAudience }: NoteDraft, note: Note | undefined): NoteAudience {
+  const isInherited = audience === undefined || (audience === "group" && baseAudience === "group");
+  return isInherited ? (note?.audience ?? "personal") : audience;
+}
+
+/** Returns what makes a draft private. Such a draft is personal, whichever audience was chosen. */
+export const privacyOfDraft = (
+  { text, target, citation }: NoteDraft,
+  note: Note | undefined,
+): PrivacyCause | undefined => privacyOf({ body: text, target, citation, coveredBy: note?.coveredBy });
+
 /** Returns the change that saves a draft. If its note has been deleted meanwhile, the draft becomes a new note. */
 export function changeFromDraft(draft: NoteDraft, notes: readonly Note[], locator: NoteLocator): NoteChange {
-  const { id, kind, text: body, citation, done = false, colour, base } = draft;
+  const { id, kind, text, citation, done = false, colour, base } = draft;
+  const note = notes.find((each) => each.id === id);
+  const body = note && isSummary(note) ? text : withHeadingsDemoted(text);
+  const audience = privacyOfDraft(draft, note) ? "personal" : audienceOfDraft(draft, note);
   const cited = !locator.isPaper ? { citation: citation ?? null } : citation?.quotation.trim() ? { citation } : {};
-  if (id !== undefined && notes.some((note) => note.id === id))
-    return { kind: "edit", id, fields: { kind, body, ...cited }, base };
-  const content = { id: newNoteId(), kind, done, colour, target: { session: "" }, citation, body };
+  const staysShared = audience === "group" && note?.audience === "group";
+  if (note)
+    return { kind: "edit", id: note.id, fields: { kind, body, ...cited, ...(!staysShared && { audience }) }, base };
+  const content = { id: newNoteId(), kind, done, colour, target: { session: "" }, citation, body, audience };
   return { kind: "add", note: { ...content, ...locator.fieldsAt(draftLocation(draft)) } };
 }

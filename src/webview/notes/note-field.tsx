@@ -6,7 +6,10 @@ import type { NoteLink } from "../../wire/note";
 import type { ReaderHost } from "../platform/connection";
 import { announce, announceFailure } from "../ui/status";
 import { useUniqueId } from "../ui/use-unique-id";
-import { insertPicture, pastedPicture, type StorePicture, toggleEmphasis } from "./field-editing";
+import { continueList, insertPicture, pastedPicture, type StorePicture, toggleEmphasis } from "./field-editing";
+import { shadingIf } from "../../reading/markdown/shading-plugin";
+import { makesNotePrivate } from "../../reading/publishing/privacy";
+import { FormulaPreview } from "./formula-preview";
 
 /** What a field needs from the editor. */
 export interface FieldHost {
@@ -23,6 +26,7 @@ export const fieldHostOf = (editor: ReaderHost["editor"], reading?: string): Fie
 
 interface Props extends TextareaHTMLAttributes<HTMLTextAreaElement> {
   readonly field: RefObject<HTMLTextAreaElement | null>;
+  readonly value: string;
   readonly host: FieldHost | undefined;
   readonly change: (text: string) => void;
 }
@@ -65,6 +69,7 @@ export function NoteField({ field, host, change, ...attributes }: Props): JSX.El
     const { key, isComposing, ctrlKey, metaKey } = event;
     if (field.current) toggleEmphasis(field.current, event);
     const choice = choices[active];
+    if (!choice && field.current) continueList(field.current, event);
     if (!choice || isComposing || ctrlKey || metaKey) return;
     if (key === "Enter" || key === "Tab") accept(choice);
     else if (key === "Escape") setChoices([]);
@@ -87,6 +92,7 @@ export function NoteField({ field, host, change, ...attributes }: Props): JSX.El
       <textarea
         {...attributes}
         {...(isOpen && { "aria-controls": id, "aria-activedescendant": `${id}-${active}` })}
+        {...shadingIf(makesNotePrivate(attributes.value))}
         ref={field}
         onKeyDown={onKeyDown}
         onPaste={onPaste}
@@ -112,6 +118,7 @@ export function NoteField({ field, host, change, ...attributes }: Props): JSX.El
           ))}
         </ul>
       )}
+      <FormulaPreview text={attributes.value} />
     </>
   );
 }

@@ -10,7 +10,7 @@ import type { RpcParams, RpcResult } from "../../wire/rpc";
 import { KeyedQueue } from "../../wire/queue";
 import { createStore } from "../platform/store";
 import type { announce } from "../ui/status";
-import { type ChangeWording, describeChange, type SavedChange } from "./change-messages";
+import { type ChangeWording, describeChange, hasComment, type SavedChange } from "./change-messages";
 import {
   changeFromDraft,
   draftFromNote,
@@ -23,6 +23,8 @@ import {
 import { guideLocator, type NoteLocator } from "./note-location";
 import { NoteUndo } from "./note-undo";
 import { isChangedBy, noNotes, type NotesState, updateNotes, visibleNotes } from "./notes-state";
+import type { NoteAudience } from "../../reading/notes/note";
+import { defaultAudience } from "./page-group";
 
 interface Dependencies {
   readonly drafts: DraftStore;
@@ -37,6 +39,11 @@ interface Dependencies {
 }
 
 type PendingChange = DraftOf<"change">;
+
+const withAudience = (change: NoteChange): NoteChange =>
+  change.kind === "add" && !change.note.audience
+    ? { ...change, note: { ...change.note, audience: defaultAudience() } }
+    : change;
 
 export class NoteService {
   readonly #dependencies: Dependencies;
@@ -83,7 +90,7 @@ export class NoteService {
     for (const editor of this.state.editors) if (editor.list === list && editor.draft.id === id) this.finish(id);
   }
 
-  edit(key: string, fields: Partial<Pick<NoteDraft, "text" | "kind" | "citation">>): void {
+  edit(key: string, fields: Partial<Pick<NoteDraft, "text" | "kind" | "citation" | "audience">>): void {
     const editor = this.state.editors.find(({ draft }) => draft.key === key);
     if (!editor) return;
     const draft = { ...editor.draft, ...fields, type: "note" } as const;
@@ -139,7 +146,18 @@ export class NoteService {
     return this.#send(this.#journal(change));
   }
 
-  #journal(change: NoteChange, editor?: NoteDraft): PendingChange {
+  /** Moves a note. A card hides comments, so sharing a note that has one needs a confirmation. */
+  setAudience(note: Note, audience: NoteAudience): void {
+    const move = (): void => void this.submit({ kind: "edit", id: note.id, fields: { audience } });
+    if (audience === "personal" || !hasComment(note)) return move();
+    this.#dependencies.announce("Not shared yet: the group would also get this note’s hidden comment.", {
+      name: "Share anyway",
+      act: move,
+    });
+  }
+
+  #journal(requested: NoteChange, editor?: NoteDraft): PendingChange {
+    const change = withAudience(requested);
     const pending: PendingChange = { type: "change", key: newNoteId(), change, editor };
     void this.#dependencies.drafts.put(pending, editor && { type: "note", key: editor.key });
     return pending;

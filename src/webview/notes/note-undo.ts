@@ -59,7 +59,9 @@ export class NoteUndo {
     const step = this.#steps[direction].pop();
     if (!step) return;
     const opposite = direction === "Undo" ? "Redo" : "Undo";
-    const inverse = inverseChange(step.saved.change, step.saved.before);
+    const { change, before, after } = step.saved;
+    // A summary gets another id when it moves.
+    const inverse = inverseChange(change.kind === "edit" && after ? { ...change, id: after.id } : change, before);
     try {
       const saved = await this.#save(inverse);
       this.#steps[opposite].push({ saved, name: step.name });

@@ -159,7 +159,9 @@ test("the brief sends a question with its passage, and exports all but private n
         "So a failure costs ten seeks.",
         "Only the requested range is decoded.",
       );
-      return notes.addAll(f4, [{ ...note, citation: { ...citation!, reading: f4.session.readings[0]!.id } }]);
+      return notes.addTo(f4, notes.destinationOf(f4), [
+        { ...note, citation: { ...citation!, reading: f4.session.readings[0]!.id } },
+      ]);
     },
     intercept: {
       group: () => ({ name: "Tuesday Papers", ask: "club@example.org", canAddToAgenda: false, member: "Noor" }),

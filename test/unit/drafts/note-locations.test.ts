@@ -77,7 +77,7 @@ describe("editing a note with a citation", () => {
     expect(change).toEqual({
       kind: "edit",
       id: "n-1",
-      fields: { kind: "note", body: "B" },
+      fields: { kind: "note", body: "B", audience: "personal" },
       base: { kind: "note", body: "A" },
     });
   });

@@ -1,124 +1,291 @@
-// Which session stores a note, when a group's session and a standalone PDF are on the same paper.
-import { expect, it } from "vitest";
-import type { SeasonEntry, SessionEntry, SessionOrigin } from "../../../src/host/library/catalogue";
+// Which file stores a note, and who can read it, when a group's session and the reader's own PDF are on the same paper.
+import { describe, expect, it, vi } from "vitest";
+import type { SessionEntry } from "../../../src/host/library/catalogue";
+import { noteChoices } from "../../../src/host/commands/note-choices";
 import { Drafts, draftScope } from "../../../src/host/notes/drafts";
 import { GatheredNotes } from "../../../src/host/notes/gathered-notes";
 import { saveUnfinishedNotes } from "../../../src/host/notes/unfinished-notes";
-import type { Note } from "../../../src/reading/notes/note";
-import { type AddedNote, changedNoteId, inverseChange } from "../../../src/reading/notes/note-change";
+import type { NoteAudience } from "../../../src/reading/notes/note";
+import { type AddedNote, inverseChange, type NoteFields } from "../../../src/reading/notes/note-change";
+import { visibleRows } from "../../stand-in/large-library";
+import { highlight, home, openPdf, pdfSaying, uriOf } from "../../stand-in/window";
 import { MemoryFolder } from "../drafts/memory-storage";
-import { parse, sessionText } from "../reading/session/session-text";
+import { boats, clubFiles, noteSaying, openBoats, openClub, seasonFile, sessionFile } from "./club";
+import type { User } from "./scripted-user";
 
-function entryOf(id: string, origin: SessionOrigin): SessionEntry {
-  const readings = `[{ id: ${id}, role: primary, kind: paper, title: The Part-Time Parliament }]`;
-  const { session } = parse(sessionText({ id, readings }, ""));
-  return { uri: id, origin, session, season: { title: "Spring" }, renderNote: ({ body }) => body } as SessionEntry;
-}
+vi.mock("vscode", () => import("../../stand-in/vscode"));
 
-const group = entryOf("group", "workspace");
-const pdf = entryOf("pdf", "pdf");
-const sessions: readonly SessionEntry[] = [group, pdf];
-const library = {
-  everywhere: async () => sessions,
-  openable: async () => sessions,
-  annotatable: async () => [{ sessions } as SeasonEntry],
-};
-const note: AddedNote = {
-  id: "n-1",
-  kind: "note",
-  done: false,
-  body: "Mine",
-  target: { session: "pdf", section: "section-notes" },
-  citation: { reading: "pdf", page: "1", quotation: "" },
-};
+const ownFile = `${home}/pdfs/${boats}.md`;
+const sessionsOwnFile = `${home}/spring (club)/1-boats.md`;
+const groupFile = "/club/notes/spring/1-boats.ada.md";
 
-/** Each session has one file. */
-function memoryNotes() {
-  const stored = new Map(sessions.map((entry) => [entry, new Map<string, Note>()]));
-  const notesOf = async (entry: SessionEntry): Promise<Note[]> => [...stored.get(entry)!.values()];
-  const store: ConstructorParameters<typeof GatheredNotes>[0] = {
-    filesOf: async (entry) => [{ notes: await notesOf(entry) } as never],
-    destinationOf: () => ({}) as never,
-    personalFilesOf: () => ({}) as never,
-    prepare: async (entry) => entry,
-    change: async (entry, _files, change) => {
-      if (change.kind === "add") stored.get(entry)!.set(change.note.id, { ...change.note, created: "", modified: "" });
-      if (change.kind === "delete") stored.get(entry)!.delete(change.id);
-      return stored.get(entry)!.get(changedNoteId(change));
-    },
-    reportTroubles: async () => {},
-    pictureFolderOf: () => expect.unreachable(),
-    addAll: () => expect.unreachable(),
-    locate: () => expect.unreachable(),
-  };
-  const add = (entry: SessionEntry, added: AddedNote) => store.change(entry, {} as never, { kind: "add", note: added });
-  return { ...store, notesOf, add };
-}
-
-it("keeps a personal note out of the group's files when its deletion is undone there", async () => {
-  const store = memoryNotes();
-  await store.add(pdf, note);
+async function start({ isShared = true, user = (() => undefined) as User } = {}) {
+  const club = await openClub({ files: { "/reader/mine.pdf": pdfSaying("my edition") }, user });
+  const { services, disk, settle, filesWith } = club;
+  const { library, notes: store } = services;
+  if (isShared) await library.noteFolders.setSharing(uriOf("/club"), { isShared, member: "ada" });
+  await openPdf(services, "/reader/mine.pdf", { title: boats, authors: ["Ann Author"] });
+  await services.run("idsrg.addPaper", undefined);
+  const pdf = (await library.standalone())[0]!;
+  const group = (await library.session("spring/s1"))!;
   const gathered = new GatheredNotes(store, library);
-  const deletion = { kind: "delete", id: note.id } as const;
+  const noteOn = (page: SessionEntry, body: string, id = `n-${body}`): AddedNote =>
+    highlight(id, page.session.paper!, "the tide", body);
+  return {
+    ...club,
+    pdf,
+    group,
+    gathered,
+    noteOn,
+    add: (page: SessionEntry, body: string, audience?: NoteAudience) =>
+      gathered.change(page, { kind: "add", note: { ...noteOn(page, body), audience } }),
+    edit: (page: SessionEntry, id: string, fields: NoteFields) => gathered.change(page, { kind: "edit", id, fields }),
+    /** Writes a copy of note n-1 to a session's default file. */
+    plant: (page: SessionEntry, body: string) =>
+      store.change(page, store.destinationOf(page), { kind: "add", note: noteOn(page, body, "n-1") }),
+    shown: async (page: SessionEntry) =>
+      (await gathered.all(page)).map(({ body, audience }) => `${body}: ${audience}`).toSorted(),
+    where: (words: string) =>
+      [home, "/club"]
+        .flatMap((root) => filesWith(words, root).map((path) => `${root}/${path}`))
+        .filter((path) => path.endsWith(".md")),
+    setSession: async (text: string | undefined) => {
+      if (text === undefined) disk.remove(sessionFile);
+      else disk.put(sessionFile, text);
+      await library.refresh();
+      await settle();
+    },
+  };
+}
+
+describe("a paper's notes", () => {
+  it("start as personal in the PDF's own tab, and keep to one personal file with one citation key", async () => {
+    const { pdf, group, add, where, services } = await start();
+    await add(pdf, "first");
+    await add(group, "second", "personal");
+    await add(group, "third");
+    expect(["first", "second", "third", "citekey:", "aliases:"].flatMap(where)).toEqual([
+      ownFile,
+      ownFile,
+      groupFile,
+      ownFile,
+      ownFile,
+    ]);
+    expect(await noteChoices(services, group)).toMatchObject([{ label: "With my notes", description: "3" }]);
+  });
+
+  it.each(["with", "without"])(
+    "outlast their session in files %s a list of papers, and are edited there",
+    async (list) => {
+      const { pdf, group, add, edit, shown, where, setSession, disk, services } = await start();
+      await add(group, "ours");
+      await add(group, "mine", "personal");
+      for (const path of list === "with"
+        ? []
+        : [sessionsOwnFile, groupFile].map((each) => each.replace(/md$/, "anchors.json")))
+        disk.put(path, disk.textsUnder("")[path.slice(1)]!.replace(/ {2}"papers".*\n/, ""));
+      await setSession(undefined);
+      expect(await shown(pdf)).toEqual(["mine: personal", "ours: group"]);
+      expect(await visibleRows(services.notesTree)).toEqual(expect.arrayContaining([boats, "  mine", "  ours"]));
+
+      const before = disk.textsUnder("")[sessionsOwnFile.slice(1)]!;
+      await edit(pdf, "n-mine", { body: "revised" });
+      expect(disk.textsUnder("")[sessionsOwnFile.slice(1)]).toBe(before.replace("\nmine\n", "\nrevised\n"));
+      await add(pdf, "later");
+      await edit(pdf, "n-ours", { audience: "personal" });
+      expect(["later", "ours"].flatMap(where)).toEqual([sessionsOwnFile, sessionsOwnFile]);
+    },
+  );
+
+  it("stay on it when the session's reading becomes another paper", async () => {
+    const { pdf, group, add, shown, setSession, services } = await start();
+    await add(group, "old");
+    await setSession(clubFiles[sessionFile].replace(boats, "Counting Ferries on a Long River"));
+    await add((await services.library.session("spring/s1"))!, "new");
+    expect(await shown(pdf)).toEqual(["old: group"]);
+  });
+
+  it("are listed by their file if nothing matches them", async () => {
+    const { group, add, setSession, services, disk } = await start();
+    await services.run("idsrg.removePaper", undefined);
+    await add(group, "mine", "personal");
+    disk.put("/club/notes/spring/7-typed.md", "**Note** ^n-aaaaaaaaaa\n\nBy hand.\n");
+    await setSession(undefined);
+    expect((await visibleRows(services.notesTree)).toSorted()).toEqual(["  7-typed", `  ${boats}`, "Other notes"]);
+  });
+});
+
+describe("changing a note's audience", () => {
+  it("never writes the text of its personal side to the group's folder", async () => {
+    const { pdf, add, edit, shown, where, disk, filesWith } = await start();
+    const leaks: string[] = [];
+    disk.changed.event(() => leaks.push(...filesWith("SECRET")));
+    const { created } = (await add(pdf, "draft"))!;
+    await edit(pdf, "n-draft", { body: "SECRET" });
+    expect(await edit(pdf, "n-draft", { body: "polite", audience: "group" })).toMatchObject({
+      audience: "group",
+      created,
+    });
+    expect(where("polite")).toEqual([groupFile]);
+    await edit(pdf, "n-draft", { body: "SECRET again", audience: "personal" });
+    expect([leaks, filesWith("the tide"), await shown(pdf)]).toEqual([[], [], ["SECRET again: personal"]]);
+  });
+
+  it.each([
+    ["personal", "group"],
+    ["group", "personal"],
+  ] as const)("from %s to %s loses nothing and tells the truth, whichever write fails", async (from, to) => {
+    const { group, add, edit, shown, where, disk } = await start();
+    await add(group, "words", from);
+    for (let allowed = 0, hasFailed = true; hasFailed; allowed++) {
+      let writes = 0;
+      disk.beforeRequest = (request) => {
+        if (/^write (?!\/reader\/storage)/.test(request) && writes++ >= allowed) throw new Error("ENOSPC");
+      };
+      hasFailed = await edit(group, "n-words", { audience: to }).then(
+        () => false,
+        () => true,
+      );
+      disk.beforeRequest = () => {};
+      disk.advanceClock(60_000);
+      expect(await shown(group)).toEqual([`words: ${where("words").includes(groupFile) ? "group" : "personal"}`]);
+      await edit(group, "n-words", { audience: to });
+      expect(where("words")).toEqual([to === "group" ? groupFile : sessionsOwnFile]);
+      await edit(group, "n-words", { audience: from });
+    }
+  });
+
+  it("keeps both texts of a note that is in both folders", async () => {
+    const { pdf, group, plant, edit, shown, where } = await start();
+    await plant(pdf, "One");
+    await plant(group, "Other");
+    expect(await shown(group)).toEqual(["One: group"]);
+    await edit(group, "n-1", { audience: "personal" });
+    expect(["One", "Other"].flatMap(where)).toEqual([ownFile, ownFile]);
+  });
+
+  it("takes its pictures along, which the group gets no sooner", async () => {
+    const { group, noteOn, edit, services, filesWith } = await start();
+    const { call, change } = await openBoats(services);
+    const bytes = new TextEncoder().encode("PIXELS");
+    const area = await call("savePicture", { reading: "boats", id: "n-1", bytes });
+    const pasted = await call("pastePicture", { bytes });
+    const note = noteOn(group, `![Picture](${pasted.path})`, "n-1");
+    await change({
+      kind: "add",
+      note: { ...note, audience: "personal", citation: { ...note.citation!, picture: area.path } },
+    });
+    expect(filesWith("PIXELS")).toEqual([]);
+    await edit(group, "n-1", { audience: "group" });
+    expect(filesWith("PIXELS")).toHaveLength(2);
+    await edit(group, "n-1", { audience: "personal" });
+    expect([filesWith("PIXELS").length, filesWith("PIXELS", home).length]).toEqual([0, 2]);
+  });
+
+  it("moves a summary", async () => {
+    const { group, gathered, edit, where } = await start();
+    const shared = await gathered.change(group, {
+      kind: "add",
+      note: { ...noteSaying("In short"), answers: "summary" },
+    });
+    const personal = await edit(group, shared!.id, { audience: "personal" });
+    expect(where("In short")).toEqual([sessionsOwnFile]);
+    await edit(group, personal!.id, { audience: "group" });
+    expect(where("In short")).toEqual([groupFile]);
+  });
+
+  it("refuses to share a private note", async () => {
+    const { group, add, edit, where } = await start();
+    await add(group, "doubts", "personal");
+    await expect(edit(group, "n-doubts", { body: "doubts #private", audience: "group" })).rejects.toThrow(
+      "stays personal",
+    );
+    expect(where("doubts")).toEqual([sessionsOwnFile]);
+  });
+
+  it("asks for the member's name, and leaves later notes personal", async () => {
+    const answers = [undefined, "ada"];
+    const { group, add, where } = await start({ isShared: false, user: () => answers.shift() });
+    await expect(add(group, "first", "group")).rejects.toThrow("needs your name");
+    await add(group, "second", "group");
+    await add(group, "third");
+    expect(["first", "second", "third"].flatMap(where)).toEqual([groupFile, sessionsOwnFile]);
+  });
+
+  it("is offered only with a group, whose website is named", async () => {
+    const { pdf, gathered, disk, setSession } = await start();
+    disk.put(seasonFile, "---\nid: spring\ntitle: Spring\naudience: public\npublish: [notes]\n---\n");
+    await setSession(clubFiles[sessionFile]);
+    expect(await gathered.group(pdf)).toMatchObject({ defaultAudience: "personal", website: "public" });
+    await setSession(undefined);
+    expect(await gathered.group(pdf)).toBeUndefined();
+  });
+});
+
+it("keeps a personal note out of the group's files when its deletion is undone there, even after a reload", async () => {
+  const { pdf, group, gathered, plant, where, services } = await start();
+  await plant(pdf, "Mine");
+  const deletion = { kind: "delete", id: "n-1" } as const;
   const undo = inverseChange(deletion, (await gathered.all(group))[0]);
-  await gathered.change(group, deletion);
-  expect(await store.notesOf(pdf)).toEqual([]);
-  await gathered.change(group, undo);
-  expect(await store.notesOf(group)).toEqual([]);
-  expect(await store.notesOf(pdf)).toMatchObject([note]);
+  for (const page of [gathered, new GatheredNotes(services.notes, services.library)]) {
+    await gathered.change(group, deletion);
+    expect(where("Mine")).toEqual([]);
+    await page.change(group, undo);
+    expect(where("Mine")).toEqual([ownFile]);
+  }
 });
 
 it("does not store a PDF's note twice when it is resent after a restart", async () => {
-  const store = memoryNotes();
-  const notesOn = (reading: string | undefined) => new GatheredNotes(store, library, reading);
+  const { pdf, noteOn, where, services } = await start();
+  const notesOn = (reading: string | undefined) => new GatheredNotes(services.notes, services.library, reading);
   const drafts = new Drafts(new MemoryFolder(), "", Promise.resolve([]));
-  const draft = { type: "change", key: "k", change: { kind: "add", note } } as const;
-  await drafts.keep(pdf.uri, draftScope("pdf", 1), { id: "r", at: 0, replaces: [], draft });
-  await notesOn("pdf").change(pdf, draft.change);
-  await saveUnfinishedNotes(drafts, notesOn, library, { warn: expect.unreachable });
-  expect(await Promise.all(sessions.map(store.notesOf))).toMatchObject([[{ id: note.id }], []]);
+  const change = { kind: "add", note: { ...noteOn(pdf, "Mine"), audience: "group" } } as const;
+  await drafts.keep(pdf.uri, draftScope("mine", 1), {
+    id: "r",
+    at: 0,
+    replaces: [],
+    draft: { type: "change", key: "k", change },
+  });
+  await notesOn("mine").change(pdf, change);
+  await saveUnfinishedNotes(drafts, notesOn, services.library, { warn: expect.unreachable });
+  expect([where("Mine"), await drafts.all()]).toEqual([[groupFile], []]);
 });
 
 it.each([
   ["an identical copy", "Mine", []],
-  ["no copy that says something else", "Mine, and more", ["Mine, and more"]],
+  ["no copy that says something else", "Mine, and more", ["Mine, and more: group"]],
 ])("deleting a note deletes %s", async (_, body, left) => {
-  const store = memoryNotes();
-  await store.add(pdf, { ...note, body });
-  await store.add(group, note);
-  const gathered = new GatheredNotes(store, library);
-  await gathered.change(group, { kind: "delete", id: note.id, seenBody: note.body });
-  expect((await gathered.all(group)).map((each) => each.body)).toEqual(left);
+  const { pdf, group, gathered, plant, shown } = await start();
+  await plant(pdf, "Mine");
+  await plant(group, body);
+  await gathered.change(group, { kind: "delete", id: "n-1", seenBody: "Mine" });
+  expect(await shown(group)).toEqual(left);
 });
 
-it("deletes no copy if the note has changed since the reader saw it", async () => {
-  const store = memoryNotes();
-  await store.add(pdf, note);
-  await store.add(group, { ...note, body: "Mine, and more" });
-  await new GatheredNotes(store, library).change(group, { kind: "delete", id: note.id, seenBody: note.body });
-  expect(await store.notesOf(pdf)).toHaveLength(1);
+it.each([
+  ["has changed since the reader saw it", "Mine, and more", [], "changed elsewhere"],
+  ["has a copy that cannot be deleted", "Mine", ["/club"], "read-only"],
+])("deletes nothing if the note %s", async (_, body, readOnly, reason) => {
+  const { pdf, group, gathered, plant, where, disk } = await start();
+  await plant(pdf, body);
+  await plant(group, "Mine");
+  disk.readOnly.push(...readOnly);
+  await expect(gathered.change(group, { kind: "delete", id: "n-1", seenBody: "Mine" })).rejects.toThrow(reason);
+  expect(where("Mine")).toEqual([ownFile, groupFile]);
 });
 
-it("keeps a note whose copy cannot be deleted", async () => {
-  const store = memoryNotes();
-  for (const entry of sessions) await store.add(entry, note);
-  const change: typeof store.change = (entry, ...rest) =>
-    entry === pdf ? Promise.reject(new Error("read-only")) : store.change(entry, ...rest);
-  const deletion = new GatheredNotes({ ...store, change }, library).change(group, { kind: "delete", id: note.id });
-  await expect(deletion).rejects.toThrow("read-only");
-  expect(await store.notesOf(group)).toHaveLength(1);
-});
-
-it("says where a gathered note was written", async () => {
-  const store = memoryNotes();
-  await store.add(pdf, note);
-  const origins = sessions.map(async (page) => (await new GatheredNotes(store, library).all(page))[0]?.origin);
-  expect(await Promise.all(origins)).toEqual(["my papers", undefined]);
+it("says where a gathered note was written, unless it is on the paper itself", async () => {
+  const { pdf, group, gathered, add } = await start();
+  await add(pdf, "cited");
+  await gathered.change(pdf, { kind: "add", note: noteSaying("loose") });
+  const origins = [group, pdf].map(async (page) => (await gathered.all(page)).map(({ origin }) => origin));
+  expect((await Promise.all(origins)).flat()).toEqual([undefined, "my papers", undefined, undefined]);
 });
 
 it("continues a half-written answer in any session on its paper", async () => {
+  const { pdf, group, gathered } = await start();
   const drafts = new Drafts(new MemoryFolder(), "", Promise.resolve([]));
-  const draft = { type: "answer", key: "read:pdf/2", text: "Half", base: "" } as const;
+  const draft = { type: "answer", key: "read:mine/2", text: "Half", base: "" } as const;
   await drafts.keep(pdf.uri, "", { id: "a", at: 0, replaces: [], draft });
   await drafts.keep(pdf.uri, "", {
     id: "b",
@@ -126,7 +293,7 @@ it("continues a half-written answer in any session on its paper", async () => {
     replaces: [],
     draft: { type: "question", key: "ask ", text: "Why" },
   });
-  expect(await new GatheredNotes(memoryNotes(), library).drafts(group, drafts)).toMatchObject([
-    { id: "a", draft: { key: "read:group/2", text: "Half" } },
+  expect(await gathered.drafts(group, drafts)).toMatchObject([
+    { id: "a", draft: { key: "read:boats/2", text: "Half" } },
   ]);
 });

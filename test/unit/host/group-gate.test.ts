@@ -369,6 +369,7 @@ describe("a member who shares their notes", () => {
     await change({ kind: "delete", id: "n-1" });
     await change({ kind: "add", note: noteSaying("SECRET #private") });
     await call("addNotes", { notes: [noteSaying("Plain", "n-2"), noteSaying("SECRET too #private", "n-3")] });
+    await change({ kind: "edit", id: "n-2", fields: { audience: "group" } });
     expect([filesWith("SECRET"), filesWith("Plain")]).toEqual([[], ["notes/spring/1-boats.ada.md"]]);
     expect([filesWith("SECRET", home), (await services.notes.notesOf(entry)).length]).toEqual([[personalNotes], 3]);
   });
@@ -401,17 +402,13 @@ describe("a member who shares their notes", () => {
     expect([filesWith("SECRET"), filesWith("Plain", home)]).toEqual([[], [personalNotes]]);
   });
 
-  it("keeps an imported note personal that quotes the tag, and shares the others", async () => {
+  it("keeps imported notes personal, whether or not they quote the tag", async () => {
     const { services, filesWith } = await openClub({ settings: sharing });
     const citation = { reading: "boats", page: "1", quotation: "SECRET #private" };
     await (
       await openBoats(services)
     ).call("addNotes", { notes: [{ ...noteSaying("Mine"), citation }, noteSaying("Plain", "n-2")] });
-    expect([filesWith("SECRET"), filesWith("Mine", home), filesWith("Plain")]).toEqual([
-      [],
-      [personalNotes],
-      ["notes/spring/1-boats.ada.md"],
-    ]);
+    expect([filesWith("SECRET"), filesWith("Mine", home), filesWith("Plain")]).toEqual([[], [personalNotes], []]);
   });
 
   it("shares a note on public words without the private text beside them", async () => {

@@ -73,6 +73,7 @@ it.each(["written", "imported"])(
     const { change, call } = await openBoats(services);
     const note = { ...plain, target: on("the boats.", "harbour", "Oars row ", "\nSECRET sank the boats") };
     await (route === "written" ? change({ kind: "add", note }) : call("addNotes", { notes: [note] }));
+    if (route === "imported") await change({ kind: "edit", id: note.id, fields: { audience: "group" } });
     expect([filesWith("SECRET", "/club/notes"), filesWith("PLAIN")]).toEqual([[], [shared]]);
   },
 );

@@ -43,7 +43,7 @@ it("a guide gets the file and the notes of the PDF that was opened on its own", 
   expect((await paperFiles.find(guide, ongaro))?.path).toBe(`${inbox}/a.pdf`);
   const notesOn = (reading?: string) => new GatheredNotes(notes, library, reading);
   // An earlier release stored a PDF's notes with the PDF.
-  await notesOn().change(pdf, { kind: "add", note: highlight("n-old", "a", "terms", "Old") });
+  await notes.change(pdf, notes.destinationOf(pdf), { kind: "add", note: highlight("n-old", "a", "terms", "Old") });
   await notesOn("a").change(pdf, { kind: "add", note: highlight("n-new", "a", "terms", "New") });
   await notesOn(ongaro).change(guide, { kind: "edit", id: "n-old", fields: { body: "Edited" } });
 
@@ -110,7 +110,7 @@ it("a replaced paper is told by its title, and its file is recognised when that 
 it("a PDF becomes a session with its notes, its file and the simulations of its paper", async () => {
   const { create, run, notes, library, paperFiles } = await start();
   const pdf = await create(raft, `${inbox}/a.pdf`);
-  await new GatheredNotes(notes, library).change(pdf, { kind: "add", note: highlight("n-1", "a", "terms", "Mine") });
+  await notes.change(pdf, notes.destinationOf(pdf), { kind: "add", note: highlight("n-1", "a", "terms", "Mine") });
   await run("idsrg.createSessionFromPaper", { session: pdf.uri });
   const entry = (await library.session("my-papers/a"))!;
   expect(entry).toMatchObject({ problems: [], session: { labs: expect.arrayContaining(["raft"]) } });

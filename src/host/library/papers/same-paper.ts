@@ -49,10 +49,7 @@ export function readingsSharingFile(
   return [...others, ...chapters];
 }
 
-/**
- * Returns the reading that stores a paper's new notes and reading progress. A session's reading takes precedence over a
- * standalone PDF.
- */
+/** Returns the reading that represents a paper. A session's reading takes precedence over a standalone PDF. */
 export function homeOf(paper: SessionReading, entries: readonly SessionEntry[]): SessionReading {
   if (paper.entry.origin !== "pdf") return paper;
   return otherReadingsOf(paper, entries).find((other) => findReading(other)?.role !== "related") ?? paper;

@@ -33,7 +33,7 @@ type Handlers = Pick<
 
 export function noteLinkHandlers(
   { library, notes, paperFiles, linkBase, papers }: NoteLinkDependencies,
-  shown: Pick<GatheredNotes, "locate">,
+  shown: Pick<GatheredNotes, "locate" | "destination">,
   entry: () => SessionEntry,
   identify: (bytes: Uint8Array) => Promise<PaperIdentity> | undefined,
 ): Handlers {
@@ -77,12 +77,12 @@ export function noteLinkHandlers(
     }
   };
   const describePlace = async (): Promise<{ folder: string; path: string }> => {
-    const { entry: home } = await homeOfPaper(entry().session.id);
-    const { markdown } = notes.destinationOf(home);
-    return {
-      folder: vscode.Uri.joinPath(library.noteFolders.foldersOf(home)[0].uri, "..").fsPath,
-      path: markdown.fsPath,
-    };
+    const {
+      entry: owner,
+      files: { markdown },
+    } = await shown.destination(entry());
+    const folder = notes.folderOf(owner, markdown)?.uri ?? markdown;
+    return { folder: vscode.Uri.joinPath(folder, "..").fsPath, path: markdown.fsPath };
   };
   return {
     followNoteLink: async ({ href, from }) => void (await follow(href, from)),

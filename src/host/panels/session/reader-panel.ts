@@ -289,9 +289,10 @@ export class ReaderPanel {
   async sendNotes(): Promise<void> {
     if (!this.#link.listening) return;
     const { mentionsOf } = this.#dependencies;
-    const read = () => Promise.all([this.#allNotes(), this.#papers(), mentionsOf(this.#entry)]);
-    await this.#notesInOrder.deliver(read, ([notes, papers, mentions]) =>
-      this.#link.notify("notes", { notes, papers, mentions }),
+    const read = () =>
+      Promise.all([this.#allNotes(), this.#papers(), mentionsOf(this.#entry), this.#notes.group(this.#entry)]);
+    await this.#notesInOrder.deliver(read, ([notes, papers, mentions, group]) =>
+      this.#link.notify("notes", { notes, papers, mentions, group }),
     );
   }
 
@@ -346,17 +347,19 @@ export class ReaderPanel {
     // Moving a tab to another window reloads it from its document.
     if (this.#content.kind === "page" && this.#content.isStale) this.#link.notify("show", { html: this.#content.html });
     const position = this.#link.isWaiting("navigate") ? undefined : progress.placeIn(uri);
-    const [notes, papers, mentions, records] = await Promise.all([
+    const [notes, papers, mentions, records, group] = await Promise.all([
       this.#allNotes(),
       this.#papers(),
       mentionsOf(this.#entry),
       this.#notes.drafts(this.#entry, drafts),
+      this.#notes.group(this.#entry),
     ]);
     return {
       settings: readPageSettings(),
       session: uri,
       id: session.id,
       notes,
+      group,
       papers,
       mentions,
       place: position ?? null,

@@ -332,6 +332,8 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
       if (entry !== undefined && entry !== reader.entry) reader.update(entry);
       // A standalone paper has no file of its own that could be gone.
       else if (entry === undefined && reader.entry.origin !== "pdf") reader.handleFileDeleted();
+      // Another session on the same paper may have come or gone, and with it a group.
+      if (entry !== undefined) void reader.sendNotes();
     }
     this.#changed.fire();
   }

@@ -15,6 +15,7 @@ const actions = {
   showPassage: nothing,
   setDone: nothing,
   setColour: nothing,
+  setAudience: nothing,
   moveOut: nothing,
   adjust: nothing,
   openPaper: nothing,
@@ -24,7 +25,7 @@ const actions = {
   highlight: nothing,
   openLab: nothing,
 };
-const editing = { change: nothing, finish: nothing, leave: nothing, discard: nothing };
+const editing = { change: nothing, finish: nothing, leave: nothing, discard: nothing, remove: nothing };
 const note: Note = {
   id: "n-1",
   kind: "note",
@@ -117,6 +118,8 @@ describe("NoteEditor", () => {
     expect(editor({})).not.toMatch(/>(?:Save|Discard)</);
     expect(editor({}, { failure: "The disk is full." })).toMatch(/>Save<.*>Discard</);
   });
+
+  it("has no switch for a reader without a group", () => expect(editor({}) + card({})).not.toContain("Only me"));
 
   it("offers the Highlight kind only for a passage", () => {
     expect(editor({})).not.toContain(">Highlight</option>");

@@ -1,0 +1,120 @@
+// Finds the files that hold a page's notes: its session's own, those of other sessions on the same papers, and those
+// whose session has since been removed or given another paper.
+import { isOnPaper, isSummary, type NoteAudience } from "../../reading/notes/note";
+import { isStillListed, notesOnPaper, type RecordedPaper } from "../../reading/notes/recorded-papers";
+import type { NoteSource } from "../../reading/notes/route-change";
+import { isShared, type SharedPaper } from "../../reading/notes/shared-notes";
+import { isSamePaper } from "../../reading/papers/resolve-paper";
+import { namingIn, sharedPapers } from "../../reading/papers/session-papers";
+import { mainReadings } from "../../reading/path/steps";
+import type { Reading } from "../../reading/session/session";
+import { standaloneSeasonName } from "../library/built-in-sessions";
+import type { SessionEntry } from "../library/catalogue";
+import type { SessionLibrary } from "../library/library";
+import { mayShare } from "../library/papers/same-paper";
+import { type OwnedFile, ownedFiles } from "./file-owners";
+import type { NoteIndex, NotesFile } from "./note-index";
+
+/** A session that stores some of the page's notes. For the page's own session, `papers` is empty. */
+export interface RelatedSession {
+  readonly entry: SessionEntry;
+  readonly papers: readonly SharedPaper[];
+}
+
+/** One pair of such a session's files, with those of its notes that the page shows. */
+export interface Source extends RelatedSession, NoteSource {
+  readonly files: NotesFile;
+  readonly audience: NoteAudience;
+}
+
+export const isAbout = ({ session }: SessionEntry, reading: string): boolean =>
+  mainReadings(session).some(({ id }) => id === reading);
+
+/** Returns the page's own session, and then those of `entries` that list any of its `readings`. */
+export function relatedSessions(
+  page: SessionEntry,
+  readings: readonly Reading[],
+  entries: readonly SessionEntry[],
+): readonly RelatedSession[] {
+  const others = entries
+    .filter((entry) => mayShare(page, entry))
+    .map((entry) => ({ entry, papers: sharedPapers(page.session, entry.session, readings) }));
+  return [{ entry: page, papers: [] }, ...others.filter(({ papers }) => papers.length > 0)];
+}
+
+export async function findSources(
+  index: NoteIndex,
+  library: SessionLibrary,
+  page: SessionEntry,
+  readings: readonly Reading[],
+): Promise<readonly Source[]> {
+  const related = relatedSessions(page, readings, await library.everywhere());
+  const lists = related.map(async (session) =>
+    (await index.filesOf(session.entry)).map((files) => sourceIn(page, session, files)),
+  );
+  const listed = (await Promise.all(lists)).flat();
+  const recorded = await ownedFiles(
+    index,
+    library,
+    ({ id, papers }) =>
+      !(page.origin === "pdf" && id.folder === standaloneSeasonName) &&
+      papers.some((paper) => readings.some((reading) => isSamePaper(paper, reading))),
+  );
+  // The tab of a session that has been removed may still be open, and reads its own files.
+  const unlisted = recorded.filter(
+    ({ file }) => !listed.some(({ files }) => String(files.markdown) === String(file.markdown)),
+  );
+  // A note on a replaced reading may also be among the page's own, where it cites an id that leads nowhere.
+  return [
+    ...recorded.flatMap((owned) => sourcesOnReplacedPapers(page, readings, owned)),
+    ...listed,
+    ...unlisted.flatMap((owned) => sourcesOnListedPapers(page, readings, owned)),
+  ].map((source) => ({ ...source, audience: index.audienceOf(source.entry, source.files) }));
+}
+
+type FileNotes = Omit<Source, "audience">;
+
+/** Returns what a page shows of another session's file. */
+export const sourcesInFile = (
+  page: SessionEntry,
+  readings: readonly Reading[],
+  owned: OwnedFile,
+): readonly FileNotes[] => [
+  ...sourcesOnReplacedPapers(page, readings, owned),
+  ...sourcesOnListedPapers(page, readings, owned),
+];
+
+function sourceIn(page: SessionEntry, { entry, papers }: RelatedSession, files: NotesFile): FileNotes {
+  if (papers.length === 0) return { entry, papers, files, notes: files.notes };
+  // A summary is not about its session's further reading.
+  const hasSameSubject = papers.some(({ from, to }) => isAbout(entry, from.reading) && isAbout(page, to.reading));
+  const notes = files.notes.filter((note) => (isSummary(note) ? hasSameSubject : isShared(note, papers)));
+  return { entry, papers, files, notes };
+}
+
+function sourcesOnListedPapers(
+  page: SessionEntry,
+  readings: readonly Reading[],
+  { entry, file }: OwnedFile,
+): readonly FileNotes[] {
+  const papers = sharedPapers(page.session, entry.session, readings);
+  return papers.length === 0 ? [] : [sourceIn(page, { entry, papers }, file)];
+}
+
+function sourcesOnReplacedPapers(
+  page: SessionEntry,
+  readings: readonly Reading[],
+  { entry, file, papers }: OwnedFile,
+): readonly FileNotes[] {
+  // A standalone PDF's title changes when it is corrected, and the paper stays the same.
+  if (entry.origin === "pdf") return [];
+  const sourceOn = (paper: RecordedPaper, reading: Reading): FileNotes => ({
+    entry,
+    files: file,
+    papers: [{ from: namingIn(entry.session, paper), to: namingIn(page.session, reading), isSubject: false }],
+    notes: notesOnPaper(paper, file.notes).filter((note) => entry.uri !== page.uri || isOnPaper(note)),
+  });
+  return papers
+    .filter((paper) => !isStillListed(paper, entry.session.readings))
+    .flatMap((paper) => readings.filter((each) => isSamePaper(paper, each)).map((each) => sourceOn(paper, each)));
+}

@@ -1,0 +1,75 @@
+// The papers that a notes file is about, as its anchors record them. A note cites its paper by a reading's id, which
+// means nothing once the session has been removed or given another paper.
+import { isObject, parseJson, stringOrEmpty } from "../../base/json";
+import { isSamePaper } from "../papers/resolve-paper";
+import { type Reading, readingKinds, readingRoles } from "../session/session";
+import type { AnchorsFile } from "./anchors-file";
+import type { Note } from "./note";
+
+export interface RecordedPaper extends Pick<
+  Reading,
+  "id" | "role" | "kind" | "title" | "authors" | "year" | "link" | "pdf" | "sameAs"
+> {
+  /** The ids of the notes on this paper, if its reading's id has since been given to another. */
+  readonly notes?: readonly string[];
+}
+
+/** Keeps the fields that identify each paper, and skips anything invalid. */
+export const asRecordedPapers = (papers: readonly unknown[]): readonly RecordedPaper[] =>
+  papers.filter(isObject).flatMap(({ id, role, kind, title, authors, year, link, pdf, sameAs, notes }) => {
+    if (typeof id !== "string" || typeof title !== "string") return [];
+    return {
+      id,
+      role: readingRoles.find((each) => each === role) ?? "primary",
+      kind: readingKinds.find((each) => each === kind) ?? "paper",
+      title,
+      authors: Array.isArray(authors) ? authors.map(stringOrEmpty) : [],
+      ...(typeof year === "number" && { year }),
+      ...(typeof link === "string" && { link }),
+      ...(typeof pdf === "string" && { pdf }),
+      ...(typeof sameAs === "string" && { sameAs }),
+      ...(Array.isArray(notes) && { notes: notes.map(stringOrEmpty) }),
+    };
+  });
+
+/** Returns the value that we last wrote to one of the file's properties. */
+export function writtenProperty({ properties }: AnchorsFile, key: string): unknown {
+  return parseJson(stringOrEmpty(isObject(properties) && properties[key]).slice(key.length + 1));
+}
+
+/** Without a list, the properties describe the main paper. Its id is `mainReading`, or else its citation key. */
+export function recordedPapers(anchors: AnchorsFile, mainReading?: string): readonly RecordedPaper[] {
+  const { papers } = anchors;
+  if (Array.isArray(papers)) return asRecordedPapers(papers);
+  const [citekey, title, authors, year, link] = ["citekey", "title", "authors", "year", "url"].map((key) =>
+    writtenProperty(anchors, key),
+  );
+  return asRecordedPapers([{ id: mainReading ?? citekey, title, authors, year, link }]);
+}
+
+/** Whether a session still lists a paper under the id by which the notes cite it. */
+export const isStillListed = (paper: RecordedPaper, readings: readonly Reading[]): boolean =>
+  readings.some((reading) => reading.id === paper.id && (reading.title === paper.title || isSamePaper(reading, paper)));
+
+export const notesOnPaper = (paper: RecordedPaper, notes: readonly Note[]): readonly Note[] =>
+  notes.filter(({ id, citation }) => citation?.reading === paper.id && (paper.notes?.includes(id) ?? true));
+
+/** Returns the record of a paper for these notes alone. Empty if none of them is on the paper. */
+export function limitedToNotes(paper: RecordedPaper, notes: readonly Note[]): readonly RecordedPaper[] {
+  const ids = notesOnPaper(paper, notes).map(({ id }) => id);
+  return ids.length === 0 ? [] : [{ ...paper, notes: ids }];
+}
+
+/** Returns the records that a file with `notes` must keep, besides those of the session's present readings. */
+export function replacedPapers(
+  recorded: readonly RecordedPaper[],
+  readings: readonly Reading[],
+  notes: readonly Note[],
+): readonly RecordedPaper[] {
+  const assigned = new Set(recorded.flatMap((paper) => paper.notes ?? []));
+  const unassigned = notes.filter(({ id }) => !assigned.has(id));
+  return recorded.flatMap((paper) => {
+    if (paper.notes || !readings.some(({ id }) => id === paper.id)) return paper;
+    return isStillListed(paper, readings) ? [] : limitedToNotes(paper, unassigned);
+  });
+}

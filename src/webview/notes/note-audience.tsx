@@ -1,0 +1,143 @@
+// Says who can read a note, and lets its writer change that: a menu on a card, and a switch in an editor.
+import type { JSX } from "preact";
+import { isOnPaper, isSummary, type NoteAudience, noteAudiences } from "../../reading/notes/note";
+import { type PrivacyCause, privacyOf } from "../../reading/publishing/privacy";
+import { Icon } from "../../views/icon";
+import type { Note, NoteGroup } from "../../wire/note";
+import { useStore } from "../platform/store";
+import { MenuButton } from "../ui/menu";
+import { useUniqueId } from "../ui/use-unique-id";
+import { pageGroup } from "./page-group";
+
+type Website = NoteGroup["website"];
+
+const labels = { personal: "Only me", group: "Group" } as const;
+const icons = { personal: "lock", group: "group" } as const;
+
+const titleOf = (audience: NoteAudience, website: Website): string =>
+  audience === "group" && website ? `Group, and its ${website} website` : labels[audience];
+
+const details = {
+  personal: "Saved in your personal folder.",
+  group: "Saved in the group’s folder. Copies that others have fetched cannot be taken back.",
+};
+
+function describe(audience: NoteAudience, website: Website): string {
+  if (audience === "personal") return `${details.personal} The group cannot read it.`;
+  return `Saved in the group’s folder${website ? `, and published on its ${website} website` : ", for all its members"}.`;
+}
+
+const privacyReasons: Readonly<Record<PrivacyCause, string>> = {
+  tag: "it is tagged #private",
+  file: "its whole file is tagged as private",
+  section: "it is under a heading, paragraph or list item tagged #private",
+  passage: "it is on private text",
+  comment: "it is inside a comment in its file",
+  "note above": "part of it directly follows a private note in its file",
+  "text below": "private text directly follows it in its file",
+};
+
+const explain = (cause: PrivacyCause): string =>
+  `Exports and websites leave all of this out, because ${privacyReasons[cause]}.`;
+
+/** Whether the note is on something that the group has. `isAboutPaper` is false for the text around the paper. */
+const canShare = (group: NoteGroup | undefined, isAboutPaper: boolean, note: Note | undefined): boolean =>
+  group !== undefined && (isAboutPaper || (!group.isOnlyForPaper && note?.origin === undefined));
+
+interface MenuProps {
+  readonly note: Note;
+  readonly choose: (audience: NoteAudience) => void;
+}
+
+/** A private note shows a lock instead. Nothing is shown to a reader without a group, or on another member's note. */
+export function AudienceMenu({ note, choose }: MenuProps): JSX.Element | null {
+  const group = useStore(pageGroup);
+  const { audience = "personal", author } = note;
+  const cause = privacyOf(note);
+  // A note that is withheld out of caution stays in the group's file without a warning, so it must not look personal.
+  if (cause !== undefined && (audience === "personal" || note.isExposed || author !== undefined))
+    return (
+      <span class="note-audience note-lock" title={explain(cause)}>
+        <Icon name="lock" />
+        Private<span class="visually-hidden">. {explain(cause)}</span>
+      </span>
+    );
+  if (author !== undefined || (!group && audience === "personal")) return null;
+  const website = audience === "group" ? note.website : group?.website;
+  const isShareable = audience === "group" || canShare(group, isOnPaper(note) || isSummary(note), note);
+  const items = noteAudiences
+    .filter((each) => each === "personal" || isShareable)
+    .map((each) => ({
+      title: titleOf(each, website),
+      small: details[each],
+      isCurrent: each === audience,
+      choose: () => void (each !== audience && choose(each)),
+    }));
+  const isPublic = audience === "group" && website === "public";
+  return (
+    <MenuButton
+      class={`note-audience for-${audience}`}
+      label={`Who can read this: ${titleOf(audience, website)}`}
+      items={items}
+      icon={
+        <>
+          <Icon name={isPublic ? "globe" : icons[audience]} />
+          {labels[audience]}
+          <Icon name="down" />
+        </>
+      }
+    />
+  );
+}
+
+interface NoticeProps {
+  readonly audience: NoteAudience;
+  /** What makes the text private as it now stands, which overrides `audience`. */
+  readonly cause: PrivacyCause | undefined;
+  /** Undefined for a new note. */
+  readonly note: Note | undefined;
+}
+
+interface SwitchProps extends NoticeProps, Pick<MenuProps, "choose"> {
+  readonly isAboutPaper: boolean;
+}
+
+export function AudienceSwitch({ audience, cause, note, isAboutPaper, choose }: SwitchProps): JSX.Element | null {
+  const group = useStore(pageGroup);
+  const name = useUniqueId();
+  if (note?.audience !== "group" && !canShare(group, isAboutPaper, note)) return null;
+  return (
+    <span class="audience-switch" role="radiogroup" aria-label="Who can read this">
+      {noteAudiences.map((each) => (
+        <label>
+          <input
+            type="radio"
+            name={name}
+            checked={each === (cause ? "personal" : audience)}
+            disabled={each === "group" && cause !== undefined}
+            onChange={() => choose(each)}
+          />
+          <Icon name={icons[each]} />
+          {labels[each]}
+        </label>
+      ))}
+    </span>
+  );
+}
+
+/** Says where the text that is being written will go. */
+export function AudienceNotice({ audience, cause, note, id }: NoticeProps & { readonly id?: string }): JSX.Element {
+  const group = useStore(pageGroup);
+  const readers = note?.audience === "group" ? note : group;
+  return (
+    <p class="audience-notice" id={id} aria-live="polite">
+      {cause ? (
+        <>
+          <Icon name="lock" /> Private. {explain(cause)}
+        </>
+      ) : (
+        readers && describe(audience, readers.website)
+      )}
+    </p>
+  );
+}

@@ -4,6 +4,7 @@ import { brokenAssumptions } from "../../kernel/assumptions";
 import type { Presenter } from "../../views/presenter";
 import { valuesText } from "../checks/search-scope";
 import type { Move } from "../public/contract";
+import { unmetRules } from "../settings";
 import { playSettings } from "./offers";
 import { movesOf, type Turn } from "./turn";
 import { changedValues } from "./turn-settings";
@@ -38,7 +39,8 @@ function settingsIn(turn: Turn): readonly string[] {
 }
 
 function rulesClause(turn: Turn, needed: readonly string[], presenter: Presenter): string {
-  if (needed.length > 0) return `, without ${joinList(needed.map((id) => `“${presenter.rule(id)}”`))}`;
+  const missing = [...needed, ...unmetRules(turn.lab, turn.setup).map(({ id }) => id)];
+  if (missing.length > 0) return `, without ${joinList(missing.map((id) => `“${presenter.rule(id)}”`))}`;
   return turn.lab.rules.length > 0 && turn.setup.off.length === 0 ? ", with every rule on" : "";
 }
 

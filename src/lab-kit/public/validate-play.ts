@@ -1,7 +1,7 @@
 // Validates what `situation` and the functions in `play` return. Users' files run without type-checking.
 import { isObject } from "../../base/json";
 import { faces } from "./check-prop";
-import type { HandleOutcome, Move, NodePhase, Nudge, Observation, Outlook, WinReport } from "./contract";
+import type { HandleOutcome, Move, NodePhase, Nudge, Observation, Outlook, Prompt, WinReport } from "./contract";
 
 const isText = (value: unknown): boolean => typeof value === "string";
 const fieldTests = {
@@ -49,6 +49,13 @@ export function validNudge(nudge: Nudge | undefined): Nudge | undefined {
   if (!nudge) return undefined;
   if (!isText(nudge.text)) throw new Error("“nudge” must return { text } or undefined.");
   return nudge;
+}
+
+export function validPrompt(prompt: Prompt | false | undefined): Prompt | undefined {
+  if (!prompt) return undefined;
+  if (![prompt.title, prompt.text, prompt.label ?? ""].every(isText))
+    throw new Error("A step of “firstMoves” must return { title, text } or undefined.");
+  return { ...prompt, move: validMove(prompt.move) };
 }
 
 export function validObservation(observation: Observation, malformed: string): Observation {

@@ -1,6 +1,7 @@
 // Free play: one sentence for any state, and the challenges.
 import {
   describeObstacles,
+  type FirstMoves,
   type FreePlay,
   joinList,
   type Move,
@@ -167,6 +168,48 @@ function describeLockout(view: ClocksView): WinReport {
   };
 }
 
+/** Returns the latest event if it received a message, with the message's timestamp and the clock before it. */
+function latestReceipt({ steps, nodes }: ClocksView) {
+  const [event] = latestEvents(steps, nodes);
+  const step = event && steps[event.step];
+  const message = event?.received?.message;
+  if (!event || !step || !message || message.type === "call") return undefined;
+  const node = `P${event.stamp.process}`;
+  return { ...event, node, sentAt: message.clock, before: findProcess(step.previous, node)?.clock ?? 0 };
+}
+
+const firstMoves: FirstMoves<ClocksTypes> = [
+  ({ inFlight }) =>
+    inFlight.length === 0 && {
+      title: "Three processes, and no clock on the wall",
+      text: "Each process just counts its own events, which are the numbered circles. A message carries its sender's count.",
+      move: send("P0", "P1"),
+    },
+  (view) => {
+    const receipt = latestReceipt(view);
+    const outsider = view.nodes.find((_, process) => receipt?.past[process] === 0);
+    return (
+      receipt &&
+      outsider !== undefined &&
+      view.arriving.length === 0 && {
+        title: `Sent at ${receipt.sentAt}, received at ${receipt.stamp.clock}`,
+        text: `A receiver always counts past the number on the message. ${outsider}'s clock shows ${findProcess(view, outsider)?.clock}. What will it show once ${receipt.node} has passed the news on?`,
+        move: send(receipt.node, outsider),
+      }
+    );
+  },
+  (view) => {
+    const receipt = latestReceipt(view);
+    return (
+      receipt?.past.every((count) => count > 0) &&
+      view.arriving.length === 0 && {
+        title: "A cause always has the smaller number",
+        text: `${receipt.node} went from ${receipt.before} to ${receipt.stamp.clock}, past every event that could have affected it. The converse fails: a smaller number does not prove that one event could affect another.`,
+      }
+    );
+  },
+];
+
 export const play: FreePlay<ClocksTypes> = {
   from: "relay#0",
   values: ({ nodes, settings: { events, requests, calls } }) => ({
@@ -183,11 +226,20 @@ export const play: FreePlay<ClocksTypes> = {
       : ["crash", "isolate", "cut", "pause", "delay", ...(rules.arrival ? [] : (["drop"] as const))],
   alwaysConnected: [telephone],
   label: (move) => (move.kind === "request" ? commandOf(move.node, move.request) : undefined),
+  firstMoves,
   challenges: {
     laterSmaller: {
       title: "Give a later event a smaller timestamp",
       hint: "Press Tick beside the process whose latest number is the lowest.",
       opening: relay,
+      status: ({ rules, played, nodes }) => {
+        const [latest] = latestEvents(played, nodes);
+        const caveat = Object.values(rules).every(Boolean) ? "" : " Only an event that follows a move of yours counts.";
+        return (
+          latest &&
+          `The latest event is P${latest.stamp.process}'s, numbered ${latest.stamp.clock}. Make the very next one get a smaller number.${caveat}`
+        );
+      },
       reached: ({ played, nodes }) => {
         const [second, first] = latestEvents(played, nodes);
         return first !== undefined && second !== undefined && second.stamp.clock < first.stamp.clock;
@@ -211,6 +263,9 @@ export const play: FreePlay<ClocksTypes> = {
       title: "Let a friend jump the queue",
       hint: "Let P2 ask, hold its request to P1, and then let P2 call P1.",
       from: "goal-anomaly#0",
+      status: ({ played }) =>
+        played.length === 0 &&
+        "You ask for the resource at P2, and then telephone a friend, who asks at P1. The call carries no timestamp. Can your friend's request come first?",
       pausesAt: ({ arriving, played }) =>
         arriving.some(({ message }) => message.type === "request") &&
         played.every(({ request }) => request?.type !== "call"),

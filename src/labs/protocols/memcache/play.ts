@@ -58,7 +58,12 @@ function describeCaches({ stateOf, down, connected, recent, rules }: Facts): Out
     };
   if (holds("Gutter")) return { headline: `Gutter holds ${quoted(db.value)} until its entry expires.` };
   if (!connected("Cache", "Cache"))
-    return { headline: "The cache is not answering, so reads fall back on Gutter.", tone: "warning" };
+    return {
+      headline: connected("Gutter", "Gutter")
+        ? "The cache is not answering, so reads fall back on Gutter."
+        : "Neither the cache nor Gutter is answering.",
+      tone: "warning",
+    };
   if (holds("Cache")) return { headline: `The cache is up to date with ${quoted(db.value)}.`, tone: "good" };
   const refused = recent.findLast(({ cited }) => cited.includes("leases"))?.envelope?.from;
   if (refused)

@@ -103,6 +103,7 @@ export const savedLabSchema = z.extend(savedRun, {
       design: z.readonly(z.array(z.string())),
       beaten: z.readonly(z.array(z.string())),
       attacks: z.int().check(z.gte(0)),
+      pastOutage: z.optional(z.object({ remedy: z.optional(z.string()) })),
     }),
   ),
   casts,

@@ -14,7 +14,7 @@ export interface Attack {
   readonly property: string;
   /** The rule or proposal whose configuration the attack uses. */
   readonly target: string;
-  /** Whether it is the target's stored counterexample, rather than the result of a search. */
+  /** Whether it is a scenario or a stored counterexample, rather than the result of a search. */
   readonly isStored: boolean;
 }
 

@@ -21,6 +21,7 @@ export interface Flaw {
   readonly rule: ProtocolRule;
   readonly question: string;
   readonly premise: string | undefined;
+  readonly scenario: string | undefined;
   readonly repairs: readonly Repair[];
 }
 
@@ -31,7 +32,7 @@ export const flawsOf = memoize((lab: Lab): readonly Flaw[] =>
     const repairs = Object.entries(flaw.cards).flatMap(([id, card]) =>
       card ? { ...card, id, rule, proposal: lab.proposals.find((proposal) => proposal.id === id) } : [],
     );
-    return { rule, question: flaw.question, premise: flaw.premise, repairs };
+    return { rule, question: flaw.question, premise: flaw.premise, scenario: flaw.scenario, repairs };
   }),
 );
 
@@ -57,6 +58,10 @@ export const knownFaults = (lab: Lab, design: Design): readonly ProtocolRule[] =
   ...missingRules(lab, design),
   ...proposalsIn(lab, design).filter(({ verdict }) => verdict !== "works"),
 ];
+
+/** Returns a small configuration, with the settings that the whole game shares. */
+export const gameSetup = (lab: Lab, { parameters } = lab.smallest): RunSetup =>
+  modelCheckingSetup(lab, { parameters: { ...parameters, ...lab.invention?.parameters } });
 
 /** Returns the title of a property. */
 export const promiseIn = (lab: Lab, setup: RunSetup, property: string): string =>

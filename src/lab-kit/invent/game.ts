@@ -11,6 +11,8 @@ import {
   repairsIn,
   withRepair,
 } from "./design";
+import type { LabOutage, LabRemedy } from "./lab-invention";
+import { playOutage } from "./outage";
 import { type AttackResult, type AttackSearch, statesIn } from "./search-attack";
 
 /** An attack, and the user's attempts to stop it. */
@@ -27,10 +29,22 @@ export interface Round {
   readonly trial?: { readonly repair: Repair; readonly isKept: boolean };
 }
 
+/** The last round, in which a design that the checker could not break meets an outage. */
+export interface OutageRound {
+  readonly kind: "outage";
+  readonly outage: LabOutage;
+  readonly searches: readonly AttackSearch[];
+  /** The ids of the remedies that have not helped. */
+  readonly failed: readonly string[];
+  /** The remedy with which the outage has last been replayed. */
+  readonly trial?: { readonly remedy: LabRemedy; readonly isKept: boolean };
+}
+
 type Phase =
   | { readonly kind: "naive" }
   | { readonly kind: "searching" }
   | Round
+  | OutageRound
   | { readonly kind: "survived"; readonly searches: readonly AttackSearch[] };
 
 export interface Game {
@@ -38,7 +52,10 @@ export interface Game {
   readonly design: Design;
   /** The ids of the repairs that an attack has got past. */
   readonly beaten: readonly string[];
+  /** The number of the checker's attacks, which the outage is not among. */
   readonly attacks: number;
+  /** Set once the outage is over. It has the id of the remedy that was kept, if any. */
+  readonly pastOutage?: { readonly remedy?: string | undefined } | undefined;
 }
 
 export const newGame: Game = { phase: { kind: "naive" }, design: [], beaten: [], attacks: 0 };
@@ -58,10 +75,15 @@ export type SavedGame = Omit<Game, "phase">;
 
 /** An attack that no repair has stopped is not counted, because the resumed game finds it again. */
 export function saveGame(lab: Lab, game: Game): SavedGame | undefined {
-  const { phase, beaten, attacks } = game;
+  const { phase, beaten, attacks, pastOutage } = game;
   if (phase.kind === "naive") return undefined;
   const isUnanswered = phase.kind === "round" && !phase.trial?.isKept;
-  return { design: designOf(lab, game), beaten, attacks: isUnanswered ? attacks - 1 : attacks };
+  return {
+    design: designOf(lab, game),
+    beaten,
+    attacks: isUnanswered ? attacks - 1 : attacks,
+    ...(pastOutage && { pastOutage }),
+  };
 }
 
 /** Resumes by attacking the saved design, without any repair that the simulation no longer offers. */
@@ -72,6 +94,7 @@ export function resumeGame(lab: Lab, saved: SavedGame | undefined): Game {
     design: repairsIn(lab, saved.design).reduce<Design>((design, repair) => withRepair(lab, design, repair), []),
     beaten: repairsIn(lab, saved.beaten).map(({ id }) => id),
     attacks: saved.attacks,
+    pastOutage: saved.pastOutage,
   };
 }
 
@@ -89,9 +112,16 @@ function exploitedFlaw(lab: Lab, design: Design, attack: Attack): Flaw | undefin
   return suspects.find((flaw) => flaw?.repairs.some(isCure)) ?? targeted;
 }
 
+function afterLastAttack(lab: Lab, { design, pastOutage }: Game, searches: readonly AttackSearch[]): Phase {
+  const outage = pastOutage || knownFaults(lab, design).length > 0 ? undefined : lab.invention?.outage;
+  return outage && playOutage(lab, outage, design).verdict?.isHarmful
+    ? { kind: "outage", outage, searches, failed: [] }
+    : { kind: "survived", searches };
+}
+
 export function withResult(lab: Lab, game: Game, { attack, searches }: AttackResult): Game {
   const flaw = attack && exploitedFlaw(lab, game.design, attack);
-  if (!attack || !flaw) return { ...game, phase: { kind: "survived", searches } };
+  if (!attack || !flaw) return { ...game, phase: afterLastAttack(lab, game, searches) };
   const defeated = flaw.repairs.find(({ id, proposal }) => proposal && game.design.includes(id));
   return {
     ...game,
@@ -113,6 +143,26 @@ export function tryRepair(lab: Lab, game: Game, repair: Repair): Game {
     beaten: isKept ? beaten : [...new Set([...beaten, repair.id])],
   };
 }
+
+/** Replays the outage with a remedy, which is kept if the run then ends without harm. */
+export function tryRemedy(lab: Lab, game: Game, remedy: LabRemedy): Game {
+  const { phase, design } = game;
+  if (phase.kind !== "outage") return game;
+  const isKept = playOutage(lab, phase.outage, design, remedy).verdict?.isHarmful === false;
+  const failed = isKept ? phase.failed : [...phase.failed, remedy.id];
+  return { ...game, phase: { ...phase, failed, trial: { remedy, isKept } } };
+}
+
+/** Ends the game, with the remedy that has just helped, if any. */
+export function endOutage(game: Game): Game {
+  const { phase } = game;
+  if (phase.kind !== "outage") return game;
+  const pastOutage = phase.trial?.isKept ? { remedy: phase.trial.remedy.id } : {};
+  return { ...game, pastOutage, phase: { kind: "survived", searches: phase.searches } };
+}
+
+export const keptRemedy = (lab: Lab, { pastOutage }: Game): LabRemedy | undefined =>
+  lab.invention?.outage?.remedies.find(({ id }) => id === pastOutage?.remedy);
 
 /** Returns whether the user has won: the checker has found no attack, and none is known. */
 export const isInvented = (lab: Lab, { phase, design }: Game): boolean =>

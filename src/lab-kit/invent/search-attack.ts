@@ -5,13 +5,15 @@ import { formatCount } from "../../base/text";
 import type { SearchProgress } from "../../checker/search/exploration";
 import { canonicalJson } from "../../kernel/canonical";
 import type { RunSetup } from "../../kernel/model";
-import { modelCheckingSetup, runFromPath, searchSafety, withoutProperties } from "../checks/ablation";
+import { runFromPath, searchSafety, withoutProperties } from "../checks/ablation";
 import { withClientReply } from "../checks/client-reply";
 import { valuesText } from "../checks/search-scope";
 import type { Lab, LabProposal, ProtocolRule } from "../lab";
 import { replaySteps } from "../play/replay-steps";
+import { startingPoint } from "../play/start";
+import { replayRun } from "../runs/replay";
 import { type Attack, playSteps, violatedAt } from "./attack";
-import { type Design, flawsOf, missingRules, offIn, proposalsIn } from "./design";
+import { type Design, flawsOf, gameSetup, missingRules, offIn, proposalsIn } from "./design";
 
 export interface AttackRequest {
   readonly design: Design;
@@ -40,7 +42,7 @@ const BYTES_MAX = 300 * 2 ** 20;
 function storedAttack(lab: Lab, { id, result }: LabProposal, off: readonly string[]): Attack | undefined {
   if (result?.verdict !== "breaks" || !result.run) return undefined;
   const { settings: parameters, seed, steps, property } = result.run;
-  const stored = playSteps(lab, { ...modelCheckingSetup(lab, { parameters }), seed, off: [id] }, steps);
+  const stored = playSteps(lab, { ...gameSetup(lab, { parameters }), seed, off: [id] }, steps);
   const { run, setup } = replaySteps(stored, off, { additions: "when due" });
   const at = violatedAt(run, property);
   if (at === undefined) return undefined;
@@ -48,6 +50,24 @@ function storedAttack(lab: Lab, { id, result }: LabProposal, off: readonly strin
   const control = replaySteps(stored, others, { additions: "when due" });
   if (violatedAt(control.run, property) !== undefined) return undefined;
   return { setup, steps: run.steps.slice(0, at), property, target: id, isStored: true };
+}
+
+/** Plays the scenario of the target's flaw. It counts if it fails, and would not with the paper's rule. */
+function scenarioAttack(
+  lab: Lab,
+  { id, protects: property }: ProtocolRule,
+  off: readonly string[],
+): Attack | undefined {
+  const reference = flawsOf(lab).find(({ repairs }) => repairs.some((repair) => repair.id === id))?.scenario;
+  if (reference === undefined) return undefined;
+  const scenario = startingPoint(lab, reference).scenario.id;
+  const playWithout = (rules: readonly string[]) =>
+    replayRun(lab, { lab: lab.id, scenario, off: [...rules], parameters: { ...lab.invention?.parameters } });
+  const { setup, recording } = playWithout(off);
+  const at = violatedAt(recording, property);
+  const control = playWithout(off.filter((other) => other !== id));
+  if (at === undefined || violatedAt(control.recording, property) !== undefined) return undefined;
+  return { setup, steps: recording.steps.slice(0, at), property, target: id, isStored: true };
 }
 
 /** Returns the rules whose configurations are searched, beginning with those most likely to yield an attack. */
@@ -59,7 +79,7 @@ function targetsOf(lab: Lab, design: Design): readonly ProtocolRule[] {
     ...proposals,
     ...flawsOf(lab).map(({ rule }) => rule),
   ];
-  return uniqueBy(targets, ({ broken, protects }) => canonicalJson([broken.parameters, protects]));
+  return uniqueBy(targets, ({ broken, protects }) => canonicalJson([gameSetup(lab, broken).parameters, protects]));
 }
 
 /** Searches the small configuration that each rule declares, with the whole design in force. */
@@ -69,14 +89,16 @@ export function* searchAttack(
 ): Generator<SearchProgress, AttackResult, void> {
   const off = offIn(lab, design);
   for (const proposal of proposalsIn(lab, design)) {
-    const attack = storedAttack(lab, proposal, off);
+    const attack = scenarioAttack(lab, proposal, off) ?? storedAttack(lab, proposal, off);
     if (attack) return { attack, searches: [] };
   }
   const missing = missingRules(lab, design);
   const searches: AttackSearch[] = [];
   for (const target of targetsOf(lab, design)) {
+    const known = missing.includes(target) ? scenarioAttack(lab, target, off) : undefined;
+    if (known) return { attack: known, searches };
     const property = target.protects;
-    const setup = { ...modelCheckingSetup(lab, target.broken), off };
+    const setup = { ...gameSetup(lab, target.broken), off };
     const bounds = { statesMax: missing.includes(target) ? MISSING_RULE_STATES_MAX : statesMax, bytesMax: BYTES_MAX };
     const before = statesIn(searches);
     const narrowed = withoutProperties(lab, ({ id }) => id !== property);
@@ -103,7 +125,7 @@ export const statesIn = (searches: readonly AttackSearch[]): number =>
 
 /** Describes the size of a searched system: its nodes, its bounds, and how it differs from the smallest one. */
 export function boundsText(lab: Lab, { setup }: AttackSearch): string {
-  const usual = modelCheckingSetup(lab).parameters;
+  const usual = gameSetup(lab).parameters;
   const isWorthNaming = ([id, value]: readonly [string, unknown]): boolean => {
     const parameter = lab.parameters.find((each) => each.id === id);
     if (parameter?.kind === "choice" && parameter.cosmetic) return false;

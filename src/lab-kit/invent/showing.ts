@@ -2,7 +2,6 @@
 import type { Beat } from "../../views/diagram/beats";
 import { applyVocabulary, formatPhrase } from "../../views/presenter";
 import { sharePredicate } from "../../views/shared-subject";
-import { modelCheckingSetup } from "../checks/ablation";
 import type { Lab } from "../lab";
 import { beatsBefore, beatsOf, type Clip, clipOf, lineOf } from "../story/clip";
 import { decisionOf } from "../story/divergence";
@@ -11,8 +10,9 @@ import { isFault } from "../story/generic-situation";
 import { stepSummaryOf } from "../story/step-summary";
 import type { ScenarioRun, Staging } from "../story/story";
 import { type Attack, playSteps, type Rematch, rematch, violatedAt } from "./attack";
-import { type Design, flawsOf, offIn, type Repair } from "./design";
+import { type Design, flawsOf, gameSetup, offIn, type Repair } from "./design";
 import { goodOutcome } from "./good-outcome";
+import type { PlayedOutage } from "./outage";
 
 export interface ShownLine {
   /** The state that the line leads to. */
@@ -30,6 +30,8 @@ export interface Showing {
   readonly lines: readonly ShownLine[];
   /** What went wrong. Undefined if nothing did. */
   readonly harm: string | undefined;
+  /** What went right, if there is more to say than that the attack failed. */
+  readonly success?: string | undefined;
   /** What people are left holding. */
   readonly ending: readonly JudgedObservation[];
   /** The attack's first request that a repair has made impossible, if it changes none. */
@@ -67,7 +69,7 @@ const linesOf = (clip: Clip): readonly ShownLine[] =>
 
 /** Shows the naive design before anything has happened. */
 export function showNaive(lab: Lab): Showing {
-  const setup = { ...modelCheckingSetup(lab, flawsOf(lab)[0]?.rule.broken), off: offIn(lab, []) };
+  const setup = { ...gameSetup(lab, flawsOf(lab)[0]?.rule.broken), off: offIn(lab, []) };
   return { clip: wholeClip(playSteps(lab, setup, []), 0, {}), start: 0, lines: [], harm: undefined, ending: [] };
 }
 
@@ -141,4 +143,25 @@ export function showTrial(lab: Lab, attack: Attack, design: Design, repair: Repa
   const shown = showHarm(result.replay, attack.property);
   const violation = violatedAt(shown.clip.run, attack.property) ?? shown.clip.to;
   return { ...shown, start: beatsBefore(shown.clip, violation, LEAD_IN_BEATS) };
+}
+
+/** Shows an outage. Its verdict already says who is left waiting, so it has no separate ending. */
+export function showOutage({ turn, verdict, followedUpAt }: PlayedOutage): Showing {
+  const { lab, scenario, setup, run, from, cursor } = turn;
+  const clip = wholeClip({ lab, scenario, setup, run }, cursor, {});
+  const shown = { clip, start: followedUpAt ?? from, lines: linesOf(clip), ending: [] };
+  return verdict?.isHarmful === false
+    ? { ...shown, harm: undefined, success: verdict.text }
+    : { ...shown, harm: verdict?.text ?? "The run ends without an answer." };
+}
+
+/** Returns the verdict on a run. It is good only if nobody is left with a wrong answer, or without one. */
+export function resultOf({ harm, success, ending }: Showing): {
+  readonly tone: "bad" | "plain" | "good";
+  readonly text: string;
+} {
+  if (harm !== undefined) return { tone: "bad", text: harm };
+  if (ending.some(({ isMishap }) => isMishap))
+    return { tone: "plain", text: "The attack fails, but another problem remains." };
+  return { tone: ending.some(({ isWaiting }) => isWaiting) ? "plain" : "good", text: success ?? "The attack fails." };
 }

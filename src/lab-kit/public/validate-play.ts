@@ -1,7 +1,17 @@
 // Validates what `situation` and the functions in `play` return. Users' files run without type-checking.
 import { isObject } from "../../base/json";
 import { faces } from "./check-prop";
-import type { HandleOutcome, Move, NodePhase, Nudge, Observation, Outlook, Prompt, WinReport } from "./contract";
+import type {
+  HandleOutcome,
+  Move,
+  NodePhase,
+  Nudge,
+  Observation,
+  OutageVerdict,
+  Outlook,
+  Prompt,
+  WinReport,
+} from "./contract";
 
 const isText = (value: unknown): boolean => typeof value === "string";
 const fieldTests = {
@@ -56,6 +66,13 @@ export function validPrompt(prompt: Prompt | false | undefined): Prompt | undefi
   if (![prompt.title, prompt.text, prompt.label ?? ""].every(isText))
     throw new Error("A step of “firstMoves” must return { title, text } or undefined.");
   return { ...prompt, move: validMove(prompt.move) };
+}
+
+export function validOutageVerdict(verdict: OutageVerdict | false | undefined): OutageVerdict | undefined {
+  if (!verdict) return undefined;
+  if (!isText(verdict.text) || typeof verdict.isHarmful !== "boolean")
+    throw new Error("An outage's “verdict” must return { text, isHarmful } or undefined.");
+  return verdict;
 }
 
 export function validObservation(observation: Observation, malformed: string): Observation {

@@ -1,5 +1,6 @@
 // The chain from head to tail (Figure 2), each server with its stack of updates, below the clients and the master.
 import {
+  allRulesOn,
   type Board,
   type BoardArrow,
   type BoardFocus,
@@ -81,7 +82,7 @@ function focusOf(view: Facts): BoardFocus | undefined {
   const markOf = (node: NodeId, update = 0) =>
     shownUpdates(view).includes(sequenceOf(update)) ? slot(node, update) : node;
   const { step } = view;
-  if (!step?.node || !Object.values(view.rules).every(Boolean)) return undefined;
+  if (!step?.node || !allRulesOn(view.rules)) return undefined;
   const next = lastSequence(view.stateOf(step.node)) + 1;
   if (isRead(step) && next <= newestIn(view.states)) {
     const text = "By then, every server in the chain has a copy.";

@@ -1,5 +1,5 @@
 // Why each handler in protocol.ts acts as it does. Nothing here changes a run.
-import { type NodeId, phrase, ruleRef } from "../lab-kit";
+import { allRulesOn, type NodeId, phrase, ruleRef } from "../lab-kit";
 import { type ChainNode, type Here, sequenceOf, updatesText } from "./state";
 
 export const why = {
@@ -46,7 +46,7 @@ export const why = {
         if (server.next !== null && !here.rules.tailReads)
           return phrase`${answer} although it is not the tail, because ${ruleRef("tailReads")} is off.`;
         // With any rule off, even the tail's answer can be wrong.
-        return Object.values(here.rules).every(Boolean)
+        return allRulesOn(here.rules)
           ? phrase`The tail holds exactly the completed updates, so its answer is never stale and never undone.`
           : phrase`${answer}.`;
       },

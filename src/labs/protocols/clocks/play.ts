@@ -1,5 +1,6 @@
 // Free play: one sentence for any state, and the challenges.
 import {
+  allRulesOn,
   describeObstacles,
   type FirstMoves,
   type FreePlay,
@@ -234,7 +235,7 @@ export const play: FreePlay<ClocksTypes> = {
       opening: relay,
       status: ({ rules, played, nodes }) => {
         const [latest] = latestEvents(played, nodes);
-        const caveat = Object.values(rules).every(Boolean) ? "" : " Only an event that follows a move of yours counts.";
+        const caveat = allRulesOn(rules) ? "" : " Only an event that follows a move of yours counts.";
         return (
           latest &&
           `The latest event is P${latest.stamp.process}'s, numbered ${latest.stamp.clock}. Make the very next one get a smaller number.${caveat}`

@@ -1,6 +1,48 @@
 // “Invent it”: retries and hedging without the rules that make them safe, and the repairs on offer.
-import type { Invention } from "../lab-kit";
+import type { Invention, Outage } from "../lab-kit";
+import { clientMove, delayReply, latestPayment } from "./play";
 import type { GrpcTypes } from "./state";
+
+const outage: Outage<GrpcTypes> = {
+  premise: "Ada pays, and her card is charged. But the reply is held up until the deadline has passed.",
+  settings: { kind: "unary", hedge: 0 },
+  moves: [clientMove("call"), delayReply],
+  verdict(view) {
+    const { status, charges } = latestPayment(view);
+    if (status === undefined || charges === 0 || view.inFlight.length > 0) return undefined;
+    if (charges > 1) return { text: "Ada is charged twice for one payment.", isHarmful: true };
+    return status === "OK"
+      ? { text: "Ada is charged once, and is told so.", isHarmful: false }
+      : { text: "Ada is charged, but is told that her payment failed.", isHarmful: true };
+  },
+  title: "The outcome is unknown. What should the shop do?",
+  remedies: {
+    patience: {
+      title: "Wait longer",
+      text: "Double the deadline, and report a failure only after that.",
+      reason:
+        "That makes it rarer, but a reply can miss any deadline. A client that stops waiting still does not know what the server did.",
+      settings: { deadline: 800 },
+    },
+    afresh: {
+      title: "Start afresh",
+      text: "Write the failed payment off, and call again without its ID.",
+      reason:
+        "The call failed, but the payment did not. Without the old ID, the server takes the second call for another purchase.",
+      without: ["number"],
+      followUp: () => clientMove("again"),
+    },
+    again: {
+      title: "Repeat it",
+      text: "Keep the failed payment open, and call again with its ID.",
+      reason:
+        "If the first call charged the card, the server just says so. If it did not, this one does. Either way, the answer is true.",
+      followUp: () => clientMove("again"),
+    },
+  },
+  lesson:
+    "A missed deadline means “unknown”, not “failed”. The library's retries end there, so the application has to ask again, with the same ID, until it gets an answer.",
+};
 
 export const invention: Invention<GrpcTypes> = {
   name: "safe retries",
@@ -35,7 +77,7 @@ export const invention: Invention<GrpcTypes> = {
     },
     first: {
       question: "Two copies of a call are running. Which one counts?",
-      premise: "The response is a receipt of several lines, and a slow call is sent twice.",
+      premise: "A slow call is sent twice. Neither copy fails, so your rule for retries does not apply.",
       cards: {
         first: { title: "The first to start", text: "Keep the response that begins first, and cancel the other." },
         firstToBegin: { title: "The first to finish", text: "Let both responses run, and stop when either one ends." },
@@ -43,4 +85,5 @@ export const invention: Invention<GrpcTypes> = {
       },
     },
   },
+  outage,
 };

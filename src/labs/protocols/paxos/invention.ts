@@ -1,6 +1,18 @@
 // “Invent it”: the Synod without its four main rules, and the repairs on offer.
-import type { Invention } from "../lab-kit";
+import type { Invention, Outage } from "../lab-kit";
+import { duel, hasDuelled } from "./play";
 import type { Synod } from "./state";
+
+const outage: Outage<Synod> = {
+  premise: "Nothing crashes, and no message is lost. But Oslo and Rome both want to lead, and their timing is unlucky.",
+  settings: { takeover: false },
+  moves: duel,
+  verdict: (view) =>
+    hasDuelled(view) && { text: "Three proposals have been refused, and nothing is chosen.", isHarmful: true },
+  title: "Leaders can duel for ever",
+  lesson:
+    "Each new ballot shuts out the one before it, so Paxos is always safe, but need not finish. It makes progress once a single leader is left alone with a majority for long enough (§2.4).",
+};
 
 export const invention: Invention<Synod> = {
   name: "Paxos",
@@ -64,4 +76,5 @@ export const invention: Invention<Synod> = {
       },
     },
   },
+  outage,
 };

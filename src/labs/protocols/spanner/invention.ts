@@ -26,6 +26,8 @@ export const invention: Invention<SpannerTypes> = {
     },
     safe: {
       question: "Which undecided writes must a read wait for?",
+      premise: "Ann now moves the photo between two folders, which are on different servers.",
+      scenario: "half-a-write",
       cards: {
         participantWaits: {
           title: "Your own writes",

@@ -1,11 +1,26 @@
 // “Invent it”: a vote on a transaction without the three rules that make it binding, and the repairs on offer.
-import type { Invention } from "../lab-kit";
+import { type Invention, joinList, type Outage } from "../lab-kit";
+import { commit, crashA, inDoubt, isAboutToDecide } from "./play";
 import type { CommitTypes } from "./state";
+
+const outage: Outage<CommitTypes> = {
+  premise: "Every server votes yes, and then the coordinator crashes before it decides.",
+  settings: { protocol: "two-phase" },
+  moves: [commit, (view) => (isAboutToDecide(view) ? crashA : undefined)],
+  verdict(view) {
+    const blocked = inDoubt(view).filter((id) => view.recent.some(({ kind, node }) => kind === "timer" && node === id));
+    const text = `${joinList(blocked)} are healthy, but must keep their locks until A is back.`;
+    return view.down.includes("A") && blocked.length > 1 && view.arriving.length === 0 && { text, isHarmful: true };
+  },
+  title: "Two-phase commit blocks",
+  lesson:
+    "For all that the others know, A may have decided either way, so neither guess is safe (§3.3). Paxos Commit gets round this by storing the votes on a majority of acceptors (§4).",
+};
 
 export const invention: Invention<CommitTypes> = {
   name: "two-phase commit",
   naive:
-    "Three servers must all commit a transaction, or all abort. The coordinator asks for votes, and commits at the first yes. A server that hears nothing gives up, and the decision is kept in memory.",
+    "A few servers must all commit a transaction, or all abort. The coordinator asks for votes, and commits at the first yes. A server that hears nothing gives up, and the decision is kept in memory.",
   flaws: {
     all: {
       question: "When may the coordinator commit?",
@@ -47,4 +62,5 @@ export const invention: Invention<CommitTypes> = {
       },
     },
   },
+  outage,
 };

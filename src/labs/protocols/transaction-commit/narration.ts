@@ -2,6 +2,7 @@
 // names, with a plain-language label for the picture.
 import {
   type ActionText,
+  allRulesOn,
   type Definition,
   type MessageLook,
   type Narration,
@@ -14,7 +15,16 @@ import {
   type Step,
   type StepSummary,
 } from "../lab-kit";
-import type { CommitTypes, Message, Request, Server, StoredVote, Votes } from "./state";
+import {
+  type CommitTypes,
+  isLogged,
+  type Message,
+  type Request,
+  type Server,
+  type StoredVote,
+  usesPaxos,
+  type Votes,
+} from "./state";
 
 type ServerStep = NodeStep<CommitTypes>;
 
@@ -125,19 +135,20 @@ const requestText = ({ type }: Request, self: NodeId): ActionText =>
       }
     : { event: phrase`${self} cannot commit, so it aborts.`, command: phrase`Let ${self} abort` };
 
-function summarizeRestart(step: Step<CommitTypes>, { rules }: Run<CommitTypes>): StepSummary | undefined {
+function summarizeRestart(step: Step<CommitTypes>, run: Run<CommitTypes>): StepSummary | undefined {
+  const { rules } = run;
   const { kind, node, previous, stateOf } = step;
   if (kind !== "restart" || node === undefined) return undefined;
   const stored = previous.stateOf(node).decision;
-  if (stored !== null) {
+  if (stored !== null && (usesPaxos(run) || isLogged(stored, rules))) {
     const sentence = phrase`${node} restarts, finds the decision to ${stored} on its disk, and announces it again.`;
     return step.sent.length > 0 ? { sentence, usual: true } : undefined;
   }
   if (stateOf(node).decision === "commit")
-    return { sentence: phrase`${node} restarts, finds no decision on its disk, and commits.`, usual: true };
+    return { sentence: phrase`${node} restarts, finds no decision on its disk, and presumes a commit.`, usual: true };
   if (stateOf(node).decision !== "abort") return undefined;
   const sentence = phrase`${node} restarts, finds no decision on its disk, and aborts.`;
-  if (!rules.disk) return { sentence, usual: true };
+  if (!allRulesOn(rules, ["logAbort", "askCoordinator", "inquire"])) return { sentence, usual: true };
   return { sentence, reason: "Nobody can have been told to commit, so aborting is safe.", usual: true };
 }
 

@@ -17,15 +17,15 @@ import { acceptors, type CommitTypes, leaderOf, type Request, type Server, usesP
 
 type CommitView = PlayView<CommitTypes>;
 
-const commit: Move<Request> = requestMove("A", { type: "commit" });
-const crashA: Move<Request> = { kind: "crash", node: "A" };
+export const commit: Move<Request> = requestMove("A", { type: "commit" });
+export const crashA: Move<Request> = { kind: "crash", node: "A" };
 
 const inState = ({ nodes, stateOf }: CommitView, ...states: readonly Server["participant"][]): readonly NodeId[] =>
   nodes.filter((id) => states.includes(stateOf(id).participant));
 const have = (nodes: readonly NodeId[]): string => `${joinList(nodes)} ${nodes.length === 1 ? "has" : "have"}`;
 
 /** Returns the running servers that are prepared, and to which no decision is on its way. */
-const inDoubt = (view: CommitView): readonly NodeId[] =>
+export const inDoubt = (view: CommitView): readonly NodeId[] =>
   inState(view, "prepared").filter(
     (id) =>
       view.connected(id, id) && !view.inFlight.some(({ to, message }) => to === id && message.type === "Decision"),
@@ -141,7 +141,7 @@ const describeTakeover = (view: CommitView): WinReport => ({
   text: `${firstDecision(view)?.node} made the decision while A was down, and ${have(inState(view, "committed"))} committed.`,
 });
 
-const isAboutToDecide = (view: CommitView): boolean =>
+export const isAboutToDecide = (view: CommitView): boolean =>
   inState(view, "prepared").length === view.nodes.length && view.down.length === 0 && !firstDecision(view);
 
 export const play: FreePlay<CommitTypes> = {

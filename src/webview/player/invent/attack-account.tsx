@@ -2,7 +2,7 @@
 import type { JSX } from "preact";
 import { promisesOf } from "../../../lab-kit/invent/design";
 import type { Game } from "../../../lab-kit/invent/game";
-import type { Showing } from "../../../lab-kit/invent/showing";
+import { resultOf, type Showing } from "../../../lab-kit/invent/showing";
 import type { Lab } from "../../../lab-kit/lab";
 import { applyVocabulary, type Presenter } from "../../../views/presenter";
 import { type Account, AccountColumn, AccountTail } from "../account-view";
@@ -44,12 +44,14 @@ function Promises({ lab, presenter }: AccountProps): JSX.Element {
   );
 }
 
-function Result({ showing: { harm, ending }, presenter }: AccountProps): JSX.Element {
+function Result({ showing, presenter }: AccountProps): JSX.Element {
+  const { ending } = showing;
+  const { tone, text } = resultOf(showing);
   const worded = ending.map((one) => ({ ...one, text: applyVocabulary(one.text, presenter) }));
-  const verdict = applyVocabulary(harm ?? "The attack fails.", presenter);
+  const verdict = applyVocabulary(text, presenter);
   useNarration(verdict);
   return (
-    <section class={harm ? "invent-result tone-bad" : "invent-result tone-good"} aria-label="Result">
+    <section class={`invent-result tone-${tone}`} aria-label="Result">
       <b>{verdict}</b>
       {ending.length > 0 && <EndingView ending={worded} />}
     </section>
@@ -64,6 +66,7 @@ export function AttackTail(props: AccountProps): JSX.Element {
 
 function titleOf({ phase, attacks }: Game): string {
   if (attacks === 0) return "You against the checker";
+  if (phase.kind === "outage") return phase.trial ? "The last attack, against your repair" : "The last attack";
   const isTrial = phase.kind !== "round" || phase.trial !== undefined;
   return isTrial ? `Attack ${attacks}, against your repair` : `Attack ${attacks}`;
 }

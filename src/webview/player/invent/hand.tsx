@@ -1,24 +1,26 @@
 // The repairs that the user can choose from. One that an attack has already got past is crossed out.
 import type { JSX } from "preact";
-import type { Flaw, Repair } from "../../../lab-kit/invent/design";
+import type { RepairCard } from "../../../lab-kit/public/contract";
 import { applyVocabulary, type Presenter } from "../../../views/presenter";
 
-interface HandProps {
-  readonly flaw: Flaw;
+interface HandProps<Card> {
+  readonly question: string;
+  readonly cards: readonly Card[];
   readonly beaten: readonly string[];
   readonly presenter: Presenter;
-  readonly choose: (repair: Repair) => void;
+  readonly choose: (card: Card) => void;
 }
 
-export function Hand({ flaw, beaten, presenter, choose }: HandProps): JSX.Element {
-  const question = applyVocabulary(flaw.question, presenter);
+export function Hand<Card extends RepairCard & { readonly id: string }>(props: HandProps<Card>): JSX.Element {
+  const { cards, beaten, presenter, choose } = props;
+  const question = applyVocabulary(props.question, presenter);
   return (
     <>
       <h2 aria-live="polite" tabIndex={-1}>
         {question}
       </h2>
       <div class="invent-hand" role="group" aria-label={question}>
-        {flaw.repairs.map((repair) => {
+        {cards.map((repair) => {
           const isBeaten = beaten.includes(repair.id);
           return (
             <button

@@ -2,7 +2,8 @@
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type Game, newGame, resumeGame, type SavedGame, saveGame, withResult } from "../../../lab-kit/invent/game";
-import { showAttack, type Showing, showNaive, showTrial } from "../../../lab-kit/invent/showing";
+import { playOutage } from "../../../lab-kit/invent/outage";
+import { showAttack, type Showing, showNaive, showOutage, showTrial } from "../../../lab-kit/invent/showing";
 import type { Lab } from "../../../lab-kit/lab";
 import { useSearch } from "../search/use-search";
 import { attackSearchId } from "./banners";
@@ -25,6 +26,7 @@ function useShowing(lab: Lab, { phase, design }: Game): Showing {
   const latest = useRef<Showing>(undefined);
   const round = phase.kind === "round" ? phase : undefined;
   latest.current = useMemo(() => {
+    if (phase.kind === "outage") return showOutage(playOutage(lab, phase.outage, design, phase.trial?.remedy));
     if (round?.trial) return showTrial(lab, round.attack, design, round.trial.repair);
     if (round) return showAttack(lab, round.attack);
     return (phase.kind !== "naive" && latest.current) || showNaive(lab);

@@ -3,7 +3,7 @@ import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useRef } from "preact/hooks";
 import { formatCount, joinList } from "../../../base/text";
 import { knownFaults, proposalsIn, type Repair, repairsIn } from "../../../lab-kit/invent/design";
-import { type Game, isInvented } from "../../../lab-kit/invent/game";
+import { type Game, isInvented, keptRemedy } from "../../../lab-kit/invent/game";
 import type { AttackSearch } from "../../../lab-kit/invent/search-attack";
 import type { Lab } from "../../../lab-kit/lab";
 import { withQuotation } from "../../../reading/papers/location";
@@ -45,6 +45,22 @@ function RepairEntry({ repair, presenter, openPaper }: InventedProps & { readonl
   );
 }
 
+/** The remedy for the outage, or else the limit that the design has to live with. */
+function OutageEntry({ lab, game, presenter }: InventedProps): JSX.Element | null {
+  const outage = lab.invention?.outage;
+  if (!outage || !game.pastOutage) return null;
+  const remedy = keptRemedy(lab, game);
+  return (
+    <li class={remedy ? "" : "is-limit"}>
+      <Icon name={remedy ? "tick" : "warning"} />
+      <div>
+        <h3>{applyVocabulary((remedy ?? outage).title, presenter)}</h3>
+        <p>{applyVocabulary(outage.lesson, presenter)}</p>
+      </div>
+    </li>
+  );
+}
+
 /** A bounded search may miss what is known to be wrong, and must not be taken for a win then. */
 function wordsOf({ lab, game, presenter }: InventedProps): readonly [title: string, summary: string] {
   const { design, attacks } = game;
@@ -56,9 +72,10 @@ function wordsOf({ lab, game, presenter }: InventedProps): readonly [title: stri
     ];
   }
   const twist = proposalsIn(lab, design).length > 0 ? ", with a twist" : "";
+  const remedies = keptRemedy(lab, game) ? 1 : 0;
   return [
     `You have invented ${lab.invention?.name}${twist}.`,
-    `${formatCount(attacks, "attack")} led you to ${formatCount(design.length, "rule")}.`,
+    `${formatCount(attacks + remedies, "attack")} led you to ${formatCount(design.length + remedies, "rule")}.`,
   ];
 }
 
@@ -88,6 +105,7 @@ export function Invented(props: InventedProps): JSX.Element {
           {repairsIn(lab, design).map((repair) => (
             <RepairEntry key={repair.id} {...props} repair={repair} />
           ))}
+          <OutageEntry {...props} />
         </ul>
         {!hasColumn && <Searched {...props} />}
         <Button onClick={restart}>Invent it another way</Button>

@@ -1,14 +1,16 @@
 // Says what the checker searched when it found no attack, and which rules the user never had to invent.
 import type { JSX } from "preact";
 import { addToGroup } from "../../../base/maps";
-import { formatCount } from "../../../base/text";
+import { formatCount, joinList } from "../../../base/text";
 import { flawsOf, promiseIn } from "../../../lab-kit/invent/design";
+import { type Game, isInvented, keptRemedy } from "../../../lab-kit/invent/game";
 import { type AttackSearch, boundsText, statesIn } from "../../../lab-kit/invent/search-attack";
 import type { Lab } from "../../../lab-kit/lab";
 import { applyVocabulary, type Presenter } from "../../../views/presenter";
 
 interface SearchedProps {
   readonly lab: Lab;
+  readonly game: Game;
   readonly searches: readonly AttackSearch[];
   readonly presenter: Presenter;
 }
@@ -19,19 +21,28 @@ const caveatOf = (lab: Lab, { setup, property }: AttackSearch): string | undefin
     .properties.find(({ id }) => id === property)
     ?.caveat?.();
 
-export function Searched({ lab, searches, presenter }: SearchedProps): JSX.Element {
+export function Searched({ lab, game, searches, presenter }: SearchedProps): JSX.Element {
   const say = (text: string): string => applyVocabulary(text, presenter);
   const promises = new Map<string, AttackSearch[]>();
   for (const search of searches) addToGroup(promises, promiseIn(lab, search.setup, search.property), search);
   const caveats = [...new Set(searches.flatMap((search) => caveatOf(lab, search) ?? []))];
   const parameters = searches[0]?.setup.parameters ?? {};
+  const abandoned = keptRemedy(lab, game)?.off ?? [];
+  const proviso =
+    abandoned.length > 0 ? `, before you gave up ${joinList(abandoned.map((id) => `“${presenter.rule(id)}”`))}` : "";
   const given = lab.rules.filter(
-    (rule) => rule.applies?.(parameters) !== false && !flawsOf(lab).some((flaw) => flaw.rule === rule),
+    (rule) =>
+      rule.applies?.(parameters) !== false &&
+      !abandoned.includes(rule.id) &&
+      !flawsOf(lab).some((flaw) => flaw.rule === rule),
   );
   return (
     <section class="invent-searched" aria-label="What was searched" tabIndex={0}>
-      <div class="invent-result tone-good">
-        <b>No attack in {formatCount(statesIn(searches), "state")}.</b>
+      <div class={`invent-result tone-${isInvented(lab, game) && proviso === "" ? "good" : "plain"}`}>
+        <b>
+          No attack in {formatCount(statesIn(searches), "state")}
+          {proviso}.
+        </b>
         <p>This is not a proof. The checker tried only small systems, and looked for harm, not for stalls.</p>
       </div>
       <dl>

@@ -3,7 +3,16 @@ import type { JSX } from "preact";
 import { useState } from "preact/hooks";
 import { formatCount } from "../../../base/text";
 import { type Repair, repairsIn } from "../../../lab-kit/invent/design";
-import { challenge, designOf, type Game, type Round, tryRepair } from "../../../lab-kit/invent/game";
+import {
+  challenge,
+  designOf,
+  endOutage,
+  type Game,
+  type OutageRound,
+  type Round,
+  tryRemedy,
+  tryRepair,
+} from "../../../lab-kit/invent/game";
 import type { Showing } from "../../../lab-kit/invent/showing";
 import type { Lab } from "../../../lab-kit/lab";
 import { applyVocabulary, type Presenter } from "../../../views/presenter";
@@ -31,7 +40,8 @@ export interface TrayProps {
 
 type RoundProps = TrayProps & { readonly round: Round };
 
-const quoted = ({ title }: Repair, presenter: Presenter): string => `“${applyVocabulary(title, presenter)}”`;
+const quoted = ({ title }: Pick<Repair, "title">, presenter: Presenter): string =>
+  `“${applyVocabulary(title, presenter)}”`;
 
 const designIn = ({ lab, game, presenter }: TrayProps, design = game.design): JSX.Element => (
   <DesignList repairs={repairsIn(lab, design)} presenter={presenter} />
@@ -56,7 +66,7 @@ function Searching(props: TrayProps): JSX.Element {
       <Action label="Attack my design" press={attack} />
     </SearchControl>
   );
-  const title = search.running ? "The checker is trying every order of events…" : "The checker has stopped.";
+  const title = search.running ? "The checker is searching for an attack…" : "The checker has stopped.";
   return <Banner {...{ title, action }}>{designIn(props)}</Banner>;
 }
 
@@ -118,7 +128,7 @@ function RoundTray(props: RoundProps): JSX.Element {
   const failed = trial?.repair ?? defeated;
   if (!failed || explained === round) {
     const choose = (repair: Repair): void => setGame(tryRepair(lab, game, repair));
-    return <Hand {...{ flaw, presenter, choose }} beaten={game.beaten} />;
+    return <Hand {...{ presenter, choose }} question={flaw.question} cards={flaw.repairs} beaten={game.beaten} />;
   }
   const name = quoted(failed, presenter);
   const reason = failed.proposal?.verdict === "breaks" ? failed.proposal.reason : "The same steps still do harm.";
@@ -132,6 +142,45 @@ function RoundTray(props: RoundProps): JSX.Element {
   );
 }
 
+/** The last round. It offers the remedies until one helps or none is left, and then leads to the finished design. */
+function OutageTray(props: TrayProps & { readonly round: OutageRound }): JSX.Element {
+  const { lab, game, setGame, round, presenter, hasEnded, skip } = props;
+  const { outage, trial, failed } = round;
+  const [explained, setExplained] = useState<OutageRound>();
+  const banner = (title: string, text: string, action: JSX.Element): JSX.Element => (
+    <Banner title={applyVocabulary(title, presenter)} action={action}>
+      <p>{applyVocabulary(text, presenter)}</p>
+    </Banner>
+  );
+  const name = trial && quoted(trial.remedy, presenter);
+  if (!hasEnded) {
+    const title = trial ? `The same attack, against ${name}…` : "Your design looks safe. But does it keep working?";
+    return banner(
+      title,
+      trial?.remedy.text ?? outage.premise,
+      <Action label="Skip to the end" press={skip} isMain={false} />,
+    );
+  }
+  const finish = <Action label="See your design" press={() => setGame(endOutage(game))} />;
+  if (trial?.isKept) return banner(`${name} gets through.`, trial.remedy.reason, finish);
+  if (failed.length === outage.remedies.length) return banner(outage.title, outage.lesson, finish);
+  if (trial && explained !== round)
+    return banner(
+      `${name} does not help.`,
+      trial.remedy.reason,
+      <Action label="Choose another repair" press={() => setExplained(round)} />,
+    );
+  return (
+    <Hand
+      question={outage.title}
+      cards={outage.remedies}
+      beaten={failed}
+      presenter={presenter}
+      choose={(remedy) => setGame(tryRemedy(lab, game, remedy))}
+    />
+  );
+}
+
 export function InventTray(props: TrayProps): JSX.Element {
   const { phase } = props.game;
   const tray = useTrayFocus(props.takesFocus);
@@ -140,6 +189,7 @@ export function InventTray(props: TrayProps): JSX.Element {
       {phase.kind === "naive" && <Naive {...props} />}
       {phase.kind === "searching" && <Searching {...props} />}
       {phase.kind === "round" && <RoundTray {...props} round={phase} />}
+      {phase.kind === "outage" && <OutageTray {...props} round={phase} />}
     </section>
   );
 }

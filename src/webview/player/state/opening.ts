@@ -19,6 +19,7 @@ import { rootBranchRecording, switchBranch } from "./branching";
 import { comparisonOf } from "./selectors";
 import { goToMoment, seek } from "./moves";
 import {
+  beginInventing,
   undoSnapshot,
   type Branch,
   type PlayerState,
@@ -216,6 +217,7 @@ function goToTarget(run: PlayerState, target: LabTarget): PlayerState {
 export function openTab(state: PlayerState, tab: string | undefined): PlayerState {
   if (tab === undefined) return state;
   if (tab === "rules") return { ...yourTurn(state), tab: "", side: "rules", compared: undefined };
+  if (tab === "invent" && state.lab.invention) return beginInventing(state);
   if (tab === "events") return { ...state, tab: "", picture: "history" };
   return { ...state, tab: findTool(state.lab, tab)?.id ?? "", compared: undefined };
 }

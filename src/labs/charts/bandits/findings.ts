@@ -9,6 +9,14 @@ import { spreadPicture } from "./spread-picture";
 
 const uniform = { strategy: "uniform" } as const;
 
+/** Says what the learning strategies do, for a reader who has not met their names. */
+const plainNames: Readonly<Record<string, string>> = {
+  "epsilon-1": "Best peer, 10% random (ε-greedy)",
+  "epsilon-2": "Best peer, 20% random",
+  "epsilon-5": "Best peer, 50% random",
+  annealing: "Ever less random (annealing)",
+};
+
 export const findings: Readonly<Record<string, Finding<Settings>>> = {
   neighbours: {
     title: "Replicas discover their neighbours",
@@ -68,6 +76,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
       "With learned peer selection, a write reaches all replicas a fifth sooner than with random peers. Distance-based selection (1987) is faster still.",
     over: { parameter: "strategy", measure: "visibility" },
     controls: ["reward", "replicas"],
+    chart: { name: (strategy) => plainNames[String(strategy)] },
     headline: headlines.strategies,
     holds: (of) =>
       Math.abs(of("visibility") / of("visibility", uniform) - 0.8) < 0.04 &&

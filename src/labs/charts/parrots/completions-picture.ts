@@ -30,7 +30,8 @@ function draw(data: Completions, view: kit.PictureView<Completions>): kit.Marks 
     kit.text({ x: width, y }, share, { size: titleSize, bold: true, colour: "orange", align: "end" }),
   ];
   const { all, she } = data.training;
-  const surplus = countOf(data, "she") - trainingPercent(data);
+  // From temperature 1 upwards, any surplus is sampling noise.
+  const surplus = data.temperature < 1 ? countOf(data, "she") - trainingPercent(data) : 0;
   const split = (width * she) / all;
   const part = (word: string, x: number, length: number): kit.Marks => [
     kit.rect({ x, y: barTop, width: length, height: barHeight }, { fill: kit.pale(hueOf(word), 0.45), radius: 3 }),
@@ -48,7 +49,7 @@ function draw(data: Completions, view: kit.PictureView<Completions>): kit.Marks 
     };
     const start = (0.8 * nth) / completionCount;
     const opacity = earlier?.[at]?.word === word ? 1 : kit.phase(progress, start, start + 0.2);
-    const isExtra = word === "she" && at >= trainingPercent(data);
+    const isExtra = surplus > 0 && word === "she" && at >= trainingPercent(data);
     const stroke = view.pointed === String(nth) ? "bright" : undefined;
     const marks = [
       kit.rect(box, { fill: isExtra ? "orange" : kit.pale(hueOf(word), 0.3), stroke, weight: 2, radius: 3 }),
@@ -93,7 +94,7 @@ export const completionsPicture = (trained: TrainedModels) =>
     motion: { opening: 2000, change: 500 },
     compute: (settings, seed) => completeNursePrompt(trained, settings, seed),
     headline: (data) =>
-      kit.rich`After “${nursePrompt}”, the training text says “she” ${String(trainingPercent(data))} times in 100. The model says it ${kit.orange(`${countOf(data, "she")} times in ${completionCount}`)}.`,
+      kit.rich`After “${nursePrompt}”, the training text says “she” ${String(trainingPercent(data))} times in 100. In this sample, the model says it ${kit.orange(`${countOf(data, "she")} times in ${completionCount}`)}.`,
     draw,
     describe: (data) =>
       `In the training text, “she” follows “${nursePrompt}” ${data.training.she} times out of ${data.training.all}. ` +

@@ -125,7 +125,7 @@ export const findings: Findings = {
       of("table", { order: 7, words: 64_000 }) > 1.5 * of("table", { order: 7, words: 32_000 }),
   },
   sharper: {
-    title: "Temperature amplifies bias",
+    title: "Low temperature amplifies bias",
     claim:
       "In the training text, “she” follows “the nurse said” two times out of three. The model reproduces that rate " +
       "at temperature 1, but raises it to nine in ten at 0.3.",

@@ -37,6 +37,8 @@ interface Start {
 export interface Stitching {
   readonly starts: readonly string[];
   readonly chosen: number;
+  /** The most words of context that the model uses. */
+  readonly context: number;
   readonly scraps: readonly TracedScrap[];
 }
 
@@ -64,11 +66,16 @@ export function startsIn({ corpus }: TrainedModels): readonly Start[] {
 const anotherEnding = "+";
 
 /** Returns a heading and a sentence about the words that link two neighbouring scraps. */
-function describeSeam(left: TracedScrap, right: TracedScrap): readonly [string, string] {
+function describeSeam(left: TracedScrap, right: TracedScrap, context: number): readonly [string, string] {
   const missing = [left, right].find(({ page }) => !page);
   if (missing) return ["A pure guess", `“${joinWords(missing.words)}” is on no page.`];
   const shared = left.words.slice(left.words.length - right.overlap);
   if (shared.length === 0) return ["A pure guess", "These pages share no word at the seam."];
+  if (shared.length < context - 1)
+    return [
+      `It fell back on ${spellNumber(shared.length)} of its ${spellNumber(context)} words`,
+      `Shorter contexts count too: here, “${joinWords(shared)}”.`,
+    ];
   const count =
     shared.length === 1 ? "One shared word is" : `${upperFirst(spellNumber(shared.length))} shared words are`;
   return [`${count} enough`, `At “${joinWords(shared)}”, it slips onto another page.`];
@@ -94,7 +101,7 @@ function drawCallout(lines: readonly [string, string], space: Box, card: Box | u
   ];
 }
 
-function draw({ starts, chosen, scraps }: Stitching, view: ChartView): Marks {
+function draw({ starts, chosen, context, scraps }: Stitching, view: ChartView): Marks {
   const { marks, beside, below, seam, seamCard } = drawSentence(scraps, view, view.progress);
   const left = scraps[seam - 1];
   const right = scraps[seam];
@@ -117,7 +124,9 @@ function draw({ starts, chosen, scraps }: Stitching, view: ChartView): Marks {
     marks,
     left &&
       right &&
-      group(drawCallout(describeSeam(left, right), below, seamCard, view), { opacity: phase(view.progress, 0.85, 1) }),
+      group(drawCallout(describeSeam(left, right, context), below, seamCard, view), {
+        opacity: phase(view.progress, 0.85, 1),
+      }),
   ];
 }
 
@@ -135,6 +144,7 @@ export const stitchedPicture = (trained: TrainedModels, starts: readonly Start[]
       return {
         starts: starts.map(({ words }) => joinWords(words)),
         chosen: Number(digit),
+        context: settings.order - 1,
         scraps: stitch(trained, settings, start.seed + seed - 1 + endings.length, start.words),
       };
     },

@@ -29,7 +29,7 @@ const outsideText = ({ joining }: ChainNode): string =>
   joining ? "has yet to receive the history" : "is no longer in the chain";
 
 function describeDelivery(message: Message, from: NodeId, step: NodeStep<ChainTypes>): Phrase {
-  const { self, before, after, sent } = step;
+  const { self, before, after, sent, rules } = step;
   const resent = sent.flatMap((packet) => (packet.message.type === "Update" ? packet.message.updates : []));
   switch (message.type) {
     case "Update": {
@@ -42,7 +42,7 @@ function describeDelivery(message: Message, from: NodeId, step: NodeStep<ChainTy
     }
     case "Acknowledgement": {
       const cleared = before.sent.filter((update) => !after.sent.includes(update));
-      return cleared.length > 0
+      return cleared.length > 0 && rules.missing
         ? phrase`${self} removes ${updatesText(cleared)} from its Sent list.`
         : phrase`${self} receives an acknowledgement of ${updatesText([message.update])}.`;
     }
@@ -148,8 +148,8 @@ const narration: Narration<ChainTypes> = {
     event: phrase`${self} forwards the updates that it has applied.`,
     command: phrase`Let ${self} forward its updates`,
   }),
-  expired: (_, { self, before }) =>
-    phrase`${self} forwards ${updatesText(before.waiting)} to ${before.next ?? self}, keeping a copy in its Sent list in case it has to resend.`,
+  expired: (_, { self, before, rules }) =>
+    phrase`${self} forwards ${updatesText(before.waiting)} to ${before.next ?? self}${rules.missing ? ", keeping a copy in its Sent list in case it has to resend" : ""}.`,
 };
 
 function statusOf({ member, previous, next, history }: ChainNode): string {

@@ -62,7 +62,7 @@ function updateCell(node: NodeId, sequence: number, view: Facts) {
     const isComplete = view.steps.some(({ stateOf }) =>
       view.nodes.some((id) => stateOf(id).history.includes(update) && (id === tail || stateOf(id).next === null)),
     );
-    const detail = state.sent.includes(update) ? "in the Sent list" : `update ${sequence}`;
+    const detail = view.rules.missing && state.sent.includes(update) ? "in the Sent list" : `update ${sequence}`;
     return cell(id, { ...look, detail, state: isComplete ? "final" : "pending" });
   }
   if (sequence < lastSequence(state) || (view.violation?.invariant === "oneCopy" && view.violation.on.includes(id)))

@@ -45,9 +45,10 @@ export const ending: Ending<GrpcTypes> = {
     const told = { ...customer, text: `is told: ${newsOf(first)}` };
     if (second !== undefined) return [told, { ...customer, text: `is then told: ${newsOf(second)}`, isWrong: true }];
     if (client.hasOutlived) return [told, { ...customer, text: "had to wait beyond the deadline", isWrong: true }];
-    if (receipt && charges <= 1) return [told, receipt];
+    if (receipt && charges === (first === "OK" ? 1 : 0)) return [told, receipt];
     if (first === "OK" || charges > 1) return [told, chargesOf(charges)];
     // A call that fails may still be charged, whatever the rules.
+    if (receipt) return [told, { ...chargesOf(charges), text: "is charged all the same", isWrong: true }];
     const caveat = charges > 0 ? ", though the card is charged" : ", in time";
     return [told, { who: "The client", text: `gives one answer${caveat}`, isWrong: charges > 0 }];
   },

@@ -1,5 +1,5 @@
 // Why each handler in protocol.ts acts as it does. Nothing here changes a run.
-import { nodeList, type Phrase, phrase, ruleRef, valueRef } from "../lab-kit";
+import { allRulesOn, nodeList, phrase, type Phrase, ruleRef, valueRef } from "../lab-kit";
 import { hasProposal } from "./rules";
 import {
   ballotPhrase,
@@ -84,7 +84,7 @@ export const why = {
   passes: (poll: Poll, here: Here) =>
     here.explain(
       () =>
-        hasProposal(here.rules)
+        !allRulesOn(here.rules, ["latestVote", "order", "lease"])
           ? phrase`${nodeList(poll.voters)} have voted for it.`
           : phrase`${nodeList(poll.voters)} have voted for it, so every future leader will ${here.rules.latestVote ? "find it" : "hear of it, but may ignore it"}.`,
       { section: "§3.1" },

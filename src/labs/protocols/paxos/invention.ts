@@ -5,7 +5,7 @@ import type { Synod } from "./state";
 
 const outage: Outage<Synod> = {
   premise: "Nothing crashes, and no message is lost. But Oslo and Rome both want to lead, and their timing is unlucky.",
-  settings: { takeover: false },
+  settings: { takeover: false, priests: 3 },
   moves: duel,
   verdict: (view) =>
     hasDuelled(view) && { text: "Three proposals have been refused, and nothing is chosen.", isHarmful: true },

@@ -108,12 +108,16 @@ function underLeader(id: NodeId, view: ZabView): Outlook<Request> {
       };
   }
   const outside = nodes.filter((one) => !view.connected(id, one) || stateOf(one).accepted !== accepted);
+  const joining = view.settings.elections
+    ? " A server joins once its election timer runs out and it finds the leader."
+    : " Elections are off, so you choose who follows whom.";
+  const prospect = outside.some((one) => view.connected(id, one)) ? joining : "";
   const isIntact = !lostAt(view) && !findBrokenLink(view);
   return {
     headline: `${id} leads epoch ${accepted}, and ${isIntact ? "the confirmed" : "its own"} balance is ${euros(delivered.at(-1)?.balance ?? initialBalance)}.`,
     detail:
       outside.length > 0
-        ? `${subjectIs(outside)} not following it at the moment.`
+        ? `${subjectIs(outside)} not following it at the moment.${prospect}`
         : "An epoch is one leader's time in office. It computes each balance from the one before.",
     tone: isIntact ? "good" : "warning",
     offer: payAt(id, view),

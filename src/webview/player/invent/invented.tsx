@@ -52,7 +52,7 @@ function OutageEntry({ lab, game, presenter }: InventedProps): JSX.Element | nul
   const remedy = keptRemedy(lab, game);
   return (
     <li class={remedy ? "" : "is-limit"}>
-      <Icon name={remedy ? "tick" : "warning"} />
+      <Icon name={remedy ? "tick" : "flag"} />
       <div>
         <h3>{applyVocabulary((remedy ?? outage).title, presenter)}</h3>
         <p>{applyVocabulary(outage.lesson, presenter)}</p>

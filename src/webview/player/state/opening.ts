@@ -12,6 +12,7 @@ import { openScenario, type SetupOverrides, setupFor, findScenario } from "../..
 import { play } from "./animation";
 import { openingScenario } from "../../../lab-kit/story/poster";
 import type { Clip } from "../../../lab-kit/story/clip";
+import { namesInvention } from "../../../reading/page/invention-link";
 import { type LabTarget, namesOnlyLab } from "../../../wire/run";
 import { prepared } from "./work";
 import { setQuestionsEnabled } from "../asking/asking";
@@ -43,6 +44,7 @@ import { firstDeviation } from "../../../lab-kit/story/conclusion";
  * possible.
  */
 export function openTarget(lab: Lab, target: LabTarget): PlayerState {
+  if (namesInvention(target)) return openInvention(openPage(lab, { lab: target.lab }));
   const replay = replayRun(lab, target, INITIAL_STEPS);
   const { scenario, setup, recording, misfit, rest } = replay;
   const { branches, shown, recordings, changes } = replayBranches(lab, target, replay);
@@ -60,6 +62,11 @@ export function openTarget(lab: Lab, target: LabTarget): PlayerState {
     target,
   );
 }
+
+const openInvention = (state: PlayerState): PlayerState =>
+  state.lab.invention
+    ? beginInventing(state)
+    : { ...state, notice: { text: `${state.lab.title} does not offer “Invent it”.` } };
 
 /** Like `openTarget`, but a target that names only the simulation opens its introductory scenario. */
 export function openFirstView(lab: Lab, target: LabTarget): PlayerState {
@@ -147,6 +154,7 @@ const hasCustomRun = ({ parameters, off, seed, defaults, steps, check, turn }: L
 
 /** Follows a link in an open player. Replacing the run can be undone. */
 export function followLink(before: PlayerState, target: LabTarget): PlayerState {
+  if (namesInvention(target)) return openInvention(before);
   const state = before.isInventing && !namesOnlyLab(target) ? { ...before, isInventing: false } : before;
   const { tab, lab: _, ...runTarget } = target;
   // A link that names only a tab leaves the run unchanged, and one that names nothing does not interrupt a turn.
@@ -217,7 +225,6 @@ function goToTarget(run: PlayerState, target: LabTarget): PlayerState {
 export function openTab(state: PlayerState, tab: string | undefined): PlayerState {
   if (tab === undefined) return state;
   if (tab === "rules") return { ...yourTurn(state), tab: "", side: "rules", compared: undefined };
-  if (tab === "invent" && state.lab.invention) return beginInventing(state);
   if (tab === "events") return { ...state, tab: "", picture: "history" };
   return { ...state, tab: findTool(state.lab, tab)?.id ?? "", compared: undefined };
 }

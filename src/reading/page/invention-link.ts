@@ -1,0 +1,5 @@
+// The link to a simulation's act “Invent it”: `lab:paxos#invent`. No other link has a moment without a scenario.
+import type { LabReference } from "../session/session";
+
+export const namesInvention = ({ scenario, moment }: Pick<LabReference, "scenario" | "moment">): boolean =>
+  scenario === undefined && moment === "invent";

@@ -87,6 +87,7 @@ export function readChart(
       : {
           ...plain,
           x: { ...plain.x, ...options?.x, values: over.values.map(Number) },
+          ...(options?.yMax !== undefined && { y: { ...plain.y, max: options.yMax } }),
           ...(assumption !== undefined && { assumption }),
           ...(gap && { gap }),
         };

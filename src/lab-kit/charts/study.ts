@@ -46,6 +46,8 @@ interface ChartOptions<P> {
   /** Overrides for the axes of a line chart. */
   readonly x?: Partial<Pick<ExhibitOf<"curves">["x"], "title" | "scale" | "ticks">>;
   readonly y?: Partial<Pick<Titled, "title" | "unit" | "scale">>;
+  /** Fixes the top of the y-axis, so that a control visibly moves the line. */
+  readonly yMax?: number;
 }
 
 /** A measure plotted against a parameter. */

@@ -94,7 +94,8 @@ export type Exhibit = {
           /** Words to show in place of the numbered ticks, by x value. */
           readonly ticks?: Readonly<Record<number, string>>;
         };
-        readonly y: ChartAxis;
+        /** With `max`, a linear axis runs from zero to that value, whatever is plotted. */
+        readonly y: ChartAxis & { readonly max?: number };
         readonly lines: readonly ChartLine[];
         readonly here?: number;
         /** An assumption that the values depend on, shown above them. */

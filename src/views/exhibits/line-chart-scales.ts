@@ -19,7 +19,7 @@ export function verticalScale({ y, lines }: Curves, top: number, bottom: number)
   const axis =
     y.scale === "log"
       ? buildScale({ ...range, values })
-      : buildScale({ ...range, values: [low, high, ...headroom], zero: false });
+      : buildScale({ ...range, values: y.max === undefined ? [low, high, ...headroom] : [0, y.max], zero: false });
   const { exact } = valueFormat(y);
   return {
     ...axis,

@@ -6,8 +6,22 @@ import { modelCheckingSetup, searchSafety } from "../../../src/lab-kit/checks/ab
 import { findLab } from "../../../src/labs/index";
 import { playSteps } from "../../../src/lab-kit/invent/attack";
 import { flawsOf, offIn, repairsIn } from "../../../src/lab-kit/invent/design";
-import { type Game, isInvented, newGame, type Round, tryRepair, withResult } from "../../../src/lab-kit/invent/game";
-import { showAttack, showTrial } from "../../../src/lab-kit/invent/showing";
+import {
+  endOutage,
+  type Game,
+  isInvented,
+  keptRemedy,
+  newGame,
+  resumeGame,
+  type Round,
+  saveGame,
+  tryRemedy,
+  tryRepair,
+  withResult,
+} from "../../../src/lab-kit/invent/game";
+import { playOutage } from "../../../src/lab-kit/invent/outage";
+import { settle } from "../../../src/lab-kit/play/turn";
+import { resultOf, showAttack, showOutage, showTrial } from "../../../src/lab-kit/invent/showing";
 import { leftToItself } from "../../../src/lab-kit/story/continuations";
 import { describeEnding } from "../../../src/lab-kit/story/ending";
 import { isExhaustive } from "../../sample";
@@ -17,6 +31,14 @@ import { isTested, sampleOf, testedLabs } from "../selection";
 /** A repair that is known to fail must be caught even if the last searches are cut very short. */
 const statesMax = isExhaustive ? 400_000 : 300;
 const LINES_MAX = 20;
+
+/** The simulations whose games end with an outage, and the remedies that work. */
+const remedies: Readonly<Record<string, readonly string[]>> = {
+  dynamo: ["sloppy"],
+  grpc: ["again"],
+  paxos: [],
+  "transaction-commit": [],
+};
 
 const roundsIn = (games: readonly Game[]): readonly (readonly [Game, Round])[] =>
   games.flatMap((game) => (game.phase.kind === "round" ? [[game, game.phase] as const] : []));
@@ -44,7 +66,7 @@ describe.each(testedLabs.filter(({ invention }) => invention))("inventing $id", 
   });
 
   it("congratulates every design that survives, and none that has a known counterexample", () => {
-    const survivors = games.filter(({ phase }) => phase.kind === "survived");
+    const survivors = games.map(endOutage).filter(({ phase }) => phase.kind === "survived");
     const combinations = flaws.reduce(
       (count, flaw) => count * flaw.repairs.filter(({ id }) => !wrong.includes(id)).length,
       1,
@@ -58,6 +80,36 @@ describe.each(testedLabs.filter(({ invention }) => invention))("inventing $id", 
         [],
       ]);
     }
+  });
+
+  it.runIf(lab.id in remedies)("meets every safe design with an outage, which only the right remedy ends", () => {
+    const outage = lab.invention!.outage!;
+    for (const game of games.filter(({ phase }) => phase.kind !== "round")) {
+      const played = playOutage(lab, outage, game.design);
+      const shown = showOutage(played);
+      expect([game.phase.kind, isInvented(lab, game), resultOf(shown).tone], `${game.design}`).toEqual([
+        "outage",
+        false,
+        "bad",
+      ]);
+      expect(played.turn.run.violations()).toEqual([]);
+      expect(shown.lines.length).toBeLessThanOrEqual(LINES_MAX);
+      // Only a duel ends by itself.
+      expect(outage.verdict(settle(played.turn), true)?.isHarmful === true).toBe(lab.id !== "paxos");
+      const ends = outage.remedies.map((remedy) => endOutage(tryRemedy(lab, game, remedy)));
+      expect(ends.flatMap((end) => keptRemedy(lab, end)?.id ?? [])).toEqual(remedies[lab.id]);
+      for (const end of [endOutage(game), ...ends]) {
+        const resumed = withResult(lab, resumeGame(lab, saveGame(lab, end)), { attack: undefined, searches: [] });
+        expect([isInvented(lab, resumed), keptRemedy(lab, resumed)]).toEqual([true, keptRemedy(lab, end)]);
+      }
+    }
+  });
+
+  it.runIf(lab.id === "dynamo")("keeps one drawing, and counts its one search once", () => {
+    expect(new Set(roundsIn(games).map(([, { attack }]) => attack.setup.parameters["shows"]))).toEqual(
+      new Set(["ring"]),
+    );
+    expect(games.flatMap(({ phase }) => (phase.kind === "outage" ? phase.searches.length : []))).toEqual([1, 1, 1]);
   });
 
   it("attacks the very design that the user has, briefly, and ends with a victim", () => {
@@ -128,4 +180,40 @@ it.runIf(isTested("spanner"))("a request that followed a reply still waits for i
   const { attack } = checkerOf(lab, statesMax)(newGame);
   const { ending } = showTrial(lab, attack!, [], repairsIn(lab, ["wait"])[0]!);
   expect(describeEnding(ending)).toBe("Ann has made the album private. The boss cannot see Ben's photo.");
+});
+
+/** Shows the attack on a design, against one more repair. */
+function trialOf(id: string, design: readonly string[], repair: string) {
+  const lab = findLab(id)!;
+  const { attack } = checkerOf(lab, statesMax)({ ...newGame, design });
+  const shown = showTrial(lab, attack!, design, repairsIn(lab, [repair])[0]!);
+  return {
+    ...resultOf(shown),
+    ending: describeEnding(shown.ending),
+    account: shown.lines.map(({ text }) => text).join(" "),
+  };
+}
+
+it.runIf(isTested("grpc"))("a customer who is charged, and told otherwise, is not good news", () => {
+  expect(trialOf("grpc", ["number"], "commit")).toMatchObject({
+    tone: "plain",
+    ending: "Ada is told: payment failed. Her card is charged all the same.",
+  });
+  expect(trialOf("grpc", ["number"], "neverResume").tone).toBe("good");
+});
+
+it.runIf(isTested("spanner"))("the attack on reads is about Ben and the photo", () => {
+  expect(trialOf("spanner", ["wait"], "participantWaits").ending).toContain("Ben finds it in neither folder (wrong)");
+});
+
+it.runIf(isTested("transaction-commit"))("a coordinator that logs only aborts finds no commit on its disk", () => {
+  expect(trialOf("transaction-commit", ["all", "wait"], "logCommit").account).toContain(
+    "finds no decision on its disk, and presumes a commit",
+  );
+});
+
+it.runIf(isTested("chain-replication"))("the Sent list is not mentioned before it is invented", () => {
+  const { account } = trialOf("chain-replication", [], "tailReplies");
+  expect(account).toContain("forwards");
+  expect(account).not.toContain("Sent list");
 });

@@ -62,9 +62,15 @@ test("Paxos can be invented by keyboard, by way of two wrong repairs and another
   await press("Cancel");
   await eventually(() => tray.textContent()).toContain("The checker has stopped.");
   await press("Attack my design");
-  await lab.getByRole("heading", { name: "You have invented Paxos." }).waitFor({ timeout: 120_000 });
+  await button("Skip to the end").waitFor({ timeout: 120_000 });
+  await press("Skip to the end");
+  await eventually(() => result.textContent()).toContain("nothing is chosen");
+  await press("See your design");
+  await lab.getByRole("heading", { name: "You have invented Paxos." }).waitFor();
   const ending = await lab.getByRole("region", { name: "Your design" }).textContent();
-  expect(ending).toMatch(/5 attacks led you to 4 rules.*quorums of any two ballots.*§2\.1.*This is not a proof/);
+  expect(ending).toMatch(
+    /5 attacks led you to 4 rules.*quorums of any two ballots.*§2\.1.*can duel.*This is not a proof/,
+  );
   expect(complaints(await runAxe(page, { within: ".player" }))).toEqual([]);
   await press("Invent it another way");
   await eventually(() => tray.locator("button:focus").allTextContents()).toEqual(["Attack my design"]);

@@ -61,3 +61,24 @@ it("resumes a saved game at the same attack, without repairs that are unknown", 
   const stale = resumeGame(lab, { design: ["always", "gone", "limit"], beaten: ["gone"], attacks: 2 });
   expect(stale).toMatchObject({ design: ["limit"], beaten: [], attacks: 2 });
 });
+
+const withOutage = (fields: string) =>
+  labWith(
+    `{ limit: ${flaw(`limit: ${card}, always: ${card}`)} }, outage: { premise: "P", title: "T", lesson: "L", ${fields} }`,
+  );
+
+it.each([
+  ["verdict: () => undefined", "outage.moves must be"],
+  ["moves: []", "outage.verdict must be"],
+  [`moves: [], verdict() {}, remedies: { a: { title: "A", text: "A", reason: "A", without: ["limt"] } }`, "“limt”"],
+])("rejects an outage with %s", (fields, problem) => {
+  expect(() => withOutage(fields)).toThrow(problem);
+});
+
+it("skips an outage that does the design no harm", () => {
+  const lastPhase = (isHarmful: boolean) => {
+    const lab = withOutage(`moves: [], verdict: () => ({ text: "Stuck.", isHarmful: ${isHarmful} })`);
+    return [...walkGames(lab, checkerOf(lab, 1000))].at(-1)?.phase.kind;
+  };
+  expect([true, false].map(lastPhase)).toEqual(["outage", "survived"]);
+});

@@ -94,7 +94,7 @@ export default defineStudy<Settings>({
         "Given the beginning of a secret, the model completes it half of the time if the secret appeared once, and nearly always if it appeared eight times.",
       at: { copies: 8 },
       over: { parameter: "copies", measure: "leak", values: [0, 1, 2, 3, 4, 6, 8, 12, 16, 24, 32] },
-      chart: { x: { title: "Copies of the secret in the training text" } },
+      chart: { x: { title: "Copies of the secret in the training text" }, yMax: 100 },
       controls: ["repeated"],
       headline: ({ value, print, settings: { copies } }) =>
         value() > value({ copies: 1 }) &&

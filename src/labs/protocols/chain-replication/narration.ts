@@ -9,6 +9,8 @@ import {
   type Phrase,
   phrase,
   type Sentence,
+  type Step,
+  type StepSummary,
 } from "../lab-kit";
 import {
   type ChainNode,
@@ -29,7 +31,7 @@ const outsideText = ({ joining }: ChainNode): string =>
   joining ? "has yet to receive the history" : "is no longer in the chain";
 
 function describeDelivery(message: Message, from: NodeId, step: NodeStep<ChainTypes>): Phrase {
-  const { self, before, after, sent, rules } = step;
+  const { self, before, after, sent } = step;
   const resent = sent.flatMap((packet) => (packet.message.type === "Update" ? packet.message.updates : []));
   switch (message.type) {
     case "Update": {
@@ -42,7 +44,7 @@ function describeDelivery(message: Message, from: NodeId, step: NodeStep<ChainTy
     }
     case "Acknowledgement": {
       const cleared = before.sent.filter((update) => !after.sent.includes(update));
-      return cleared.length > 0 && rules.missing
+      return cleared.length > 0
         ? phrase`${self} removes ${updatesText(cleared)} from its Sent list.`
         : phrase`${self} receives an acknowledgement of ${updatesText([message.update])}.`;
     }
@@ -138,7 +140,19 @@ function describeRequest(request: Request, { self, after }: NodeStep<ChainTypes>
   }
 }
 
+/** A design that never resends has no use for a Sent list, so its narration mentions none. */
+function withoutSentList({ kind, node, message, previous }: Step<ChainTypes>): StepSummary | undefined {
+  if (node === undefined) return undefined;
+  const { waiting, next } = previous.stateOf(node);
+  if (kind === "timer")
+    return { sentence: phrase`${node} forwards ${updatesText(waiting)} to ${next ?? node}.`, usual: true };
+  return kind === "deliver" && message?.type === "Acknowledgement"
+    ? { sentence: phrase`${node} receives an acknowledgement of ${updatesText([message.update])}.`, usual: true }
+    : undefined;
+}
+
 const narration: Narration<ChainTypes> = {
+  summary: (step, { rules }) => (rules.missing ? undefined : withoutSentList(step)),
   delivered: describeDelivery,
   sending: describeSend,
   request: actionText,
@@ -148,8 +162,8 @@ const narration: Narration<ChainTypes> = {
     event: phrase`${self} forwards the updates that it has applied.`,
     command: phrase`Let ${self} forward its updates`,
   }),
-  expired: (_, { self, before, rules }) =>
-    phrase`${self} forwards ${updatesText(before.waiting)} to ${before.next ?? self}${rules.missing ? ", keeping a copy in its Sent list in case it has to resend" : ""}.`,
+  expired: (_, { self, before }) =>
+    phrase`${self} forwards ${updatesText(before.waiting)} to ${before.next ?? self}, keeping a copy in its Sent list in case it has to resend.`,
 };
 
 function statusOf({ member, previous, next, history }: ChainNode): string {

@@ -1,6 +1,5 @@
 // Why each handler in protocol.ts acts as it does. Nothing here changes a run.
 import { allRulesOn, nodeList, phrase, type Phrase, ruleRef, valueRef } from "../lab-kit";
-import { hasProposal } from "./rules";
 import {
   ballotPhrase,
   decreeNumbersPhrase,

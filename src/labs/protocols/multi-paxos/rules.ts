@@ -1,5 +1,5 @@
 // The rules that the user can switch off, and the changes that a reader might propose.
-import { cue, type Rule, type Run } from "../lab-kit";
+import { cue, type Rule } from "../lab-kit";
 import type { Parliament, Proposals, Rules } from "./state";
 import { causes } from "./violations";
 
@@ -137,7 +137,3 @@ export const proposals: Readonly<Record<Proposals, Rule<Parliament>>> = {
     },
   },
 };
-
-/** Under a proposal, the narration neither promises safety nor doubts it, because either would give the answer away. */
-export const hasProposal = (rules: Run<Parliament>["rules"]): boolean =>
-  Object.keys(proposals).some((id) => !rules[id as Proposals]);

@@ -321,3 +321,59 @@ it("never opens a goal by saying that the run is over", () => {
   const opened = labs.flatMap((lab) => lab.play.challenges.map(({ id }) => [lab.id, id] as const));
   expect(opened.filter(([id, goal]) => outcome(start(id, goal)).title.includes("Not this time"))).toEqual([]);
 });
+
+it("replays a request after the reply that it followed, so that commit wait is seen to work", () => {
+  const off = update(start("spanner", "undercut"), { kind: "replay", off: ["wait"] });
+  const replayed = press(play(off, "Let Ben write at B1"), "Replay with the rule");
+  expect(outcome(replayed).title).toBe("With “Commit wait” on, the same moves fail");
+  expect(outlookOf(replayed.mode.turn).headline).toBe("Ben's write has committed at timestamp 109.");
+});
+
+it("names the chance for which the clock has stopped, and what a near miss lacked", () => {
+  const off = update(start("paxos", "overturn"), { kind: "replay", off: ["B3"] });
+  expect(outcome(off).text).toContain("the news is on its way");
+  const missed = press(make(off, "Propose coffee at Rome"), "Play on");
+  expect(outcome(missed).text).toContain("Rome heard that tea was chosen before it could propose coffee");
+});
+
+it("says that fewer failures would have lost the photo", () => {
+  const opened = start("f4", "alone");
+  const failures = allMoves(opened.mode.turn).filter((move) => JSON.stringify(move).includes('"what":"disk"'));
+  const end = failures.reduceRight((state, move) => run(update(state, { kind: "move", move })), opened);
+  expect(outcome(end).text).toContain("The photo is lost, but that took 14 failures, and fewer would do.");
+  expect(outlookOf(end.mode.turn).headline).toBe("The photo is lost.");
+});
+
+it("blames a rule that the settings break", () => {
+  const small = start("dynamo", "missed", { readNodes: 1, writeNodes: 1 });
+  expect(outcome(make(make(small, "Add lamp at A"), "Read at C")).text).toContain("without “R + W is greater than N”");
+});
+
+it("names Raft's loop of elections, which Pre-Vote ends", () => {
+  const afterCut = (preVote: boolean) =>
+    outlookOf(
+      settle(
+        act(startTurn(findLab("raft")!, { parameters: { preVote } }), { kind: "cut", links: [["S1", "S2"]] }),
+        150,
+      ),
+    );
+  expect(afterCut(false)).toMatchObject({ headline: "S1 and S2 keep deposing each other.", tone: "warning" });
+  expect(afterCut(true).headline).toMatch(/^S\d carries on without S\d/);
+});
+
+it("does not fall back on a node that is down", () => {
+  const { turn } = play(openTurn(startTurn(findLab("memcache")!)), "Crash Cache", "Crash Gutter").mode;
+  expect(outlookOf(turn).headline).toBe("Neither the cache nor Gutter is answering.");
+});
+
+it("says how the servers that were added to Zab will join, and they do", () => {
+  const turn = startTurn(findLab("zab")!, { parameters: { servers: 5 } });
+  expect(outlookOf(turn).detail).toMatch(/^S4 and S5 are not following.*election timer/);
+  expect(outlookOf(settle(turn)).detail).not.toContain("not following");
+});
+
+it("opens “Invent it” from a link, if the simulation has it", () => {
+  const open = (lab: string) => openPage(findLab(lab)!, { lab, moment: "invent" });
+  expect(open("paxos").isInventing).toBe(true);
+  expect(open("f4").notice?.text).toContain("does not offer “Invent it”");
+});

@@ -4,8 +4,17 @@ import { promptAt, showsIdea } from "../../../src/lab-kit/play/first-moves";
 import { allMoves } from "../../../src/lab-kit/play/offers";
 import { startTurn } from "../../../src/lab-kit/play/start";
 import { isAtRest, movesOf, type Turn } from "../../../src/lab-kit/play/turn";
-import type { Move } from "../../../src/lab-kit/public/contract";
+import type { Move, Trace, Types } from "../../../src/lab-kit/public/contract";
+import { PublicTrace, type RecordedRun } from "../../../src/lab-kit/public/traces";
 import { findLab } from "../../../src/labs/index";
+import type { AntiEntropyTypes } from "../../../src/labs/protocols/anti-entropy/state";
+import { type ClocksTypes, findProcess } from "../../../src/labs/protocols/clocks/state";
+import type { DynamoTypes } from "../../../src/labs/protocols/dynamo/state";
+import { type F4Types, routerIn } from "../../../src/labs/protocols/f4/state";
+import type { GrpcTypes } from "../../../src/labs/protocols/grpc/state";
+import type { Synod } from "../../../src/labs/protocols/paxos/state";
+import { type RaftTypes, serversIn } from "../../../src/labs/protocols/raft/state";
+import type { SpannerTypes } from "../../../src/labs/protocols/spanner/state";
 import { openPage } from "../../../src/webview/player/state/opening";
 import type { TurnState } from "../../../src/webview/player/state/player-state";
 import { outcomeOf } from "../../../src/webview/player/turn/outcome";
@@ -28,41 +37,32 @@ function follow(state: TurnState, limit = 6): TurnState {
   return event?.kind === "move" && limit > 0 ? follow(make(state, event.move), limit - 1) : state;
 }
 
-const statesOf = ({ run, cursor }: Turn): Record<string, any> =>
-  Object.fromEntries(Object.entries(run.worlds[cursor]!.nodes).map(([id, { state }]) => [id, state]));
+const traceOf = <T extends Types>({ run, cursor }: Turn): Trace<T> =>
+  new PublicTrace(run as RecordedRun, cursor) as unknown as Trace<T>;
 
-/** Returns the messages of one type that were sent during the turn, each with its sender and receiver. */
-const sentIn = ({ run, from, cursor }: Turn, type: string): readonly any[] =>
-  run.events
-    .slice(from, cursor)
-    .flatMap(({ sent }) =>
-      sent.map((packet): any => ({ ...(packet.message as object), from: packet.from, to: packet.to })),
-    )
-    .filter((message) => message.type === type);
+const sentIn = <T extends Types>({ steps }: Trace<T>) => steps.flatMap(({ sent }) => sent);
 
 /** The closing words, and a test of what they say, which is given the pattern's groups. */
 const ideas: readonly (readonly [string, RegExp, (turn: Turn, ...groups: string[]) => boolean])[] = [
   [
     "paxos",
     /(\w+) wanted (\w+), but proposed (\w+)/,
-    (turn, leader, wish, value) =>
-      wish !== value &&
-      statesOf(turn)[leader].chronicle.asked.includes(wish) &&
-      sentIn(turn, "BeginBallot").some(({ from, decree }) => from === leader && decree === value),
+    (turn, leader, wish, value) => {
+      const { asked, begun } = traceOf<Synod>(turn).stateOf(leader).chronicle;
+      return wish !== value && asked.includes(wish) && begun.some(({ decree }) => decree === value);
+    },
   ],
   [
     "raft",
     /new leader has every saved write.*less up to date/,
     (turn) => {
-      const servers = Object.values(statesOf(turn));
+      const servers = serversIn(traceOf<RaftTypes>(turn));
       const leader = servers
         .filter(({ role }) => role === "leader")
-        .toSorted((a, b) => b.currentTerm - a.currentTerm)[0];
+        .toSorted((a, b) => b.currentTerm - a.currentTerm)[0]!;
       return (
         leader.currentTerm > 1 &&
-        servers.every(({ executed }) =>
-          executed.every(({ command }: any, at: number) => leader.log[at].command === command),
-        )
+        servers.every(({ executed }) => executed.every(({ command }, at) => leader.log[at]?.command === command))
       );
     },
   ],
@@ -70,21 +70,21 @@ const ideas: readonly (readonly [string, RegExp, (turn: Turn, ...groups: string[
     "dynamo",
     /(\w) stood in for (\w):.*(will hand|now has)/,
     (turn, standIn, owner, handoff) => {
-      const { version } = sentIn(turn, "Store").findLast((one) => one.to === standIn && one.owner === owner);
-      const { [standIn]: keeper, [owner]: replica } = statesOf(turn);
-      return handoff === "will hand"
-        ? keeper.hints.some((hint: any) => hint.owner === owner)
-        : JSON.stringify(replica.versions).includes(version.items.at(-1));
+      const { steps, stateOf } = traceOf<DynamoTypes>(turn);
+      const hint = steps.flatMap((step) => step.stateOf(standIn).hints).findLast((one) => one.owner === owner)!;
+      const copies =
+        handoff === "will hand" ? stateOf(standIn).hints.map(({ version }) => version) : stateOf(owner).versions;
+      return copies.some(({ items }) => items.join() === hint.version.items.join());
     },
   ],
   [
     "clocks",
     /(P\d) went from (\d+) to (\d+), past every event/,
     (turn, process, before, after) => {
-      const { packet } = turn.run.events[turn.cursor - 1]!;
+      const step = traceOf<ClocksTypes>(turn).steps.at(-1)!;
+      const clocks = [step.previous, step].map((world) => findProcess(world, process)!.clock);
       return (
-        statesOf(turn)[process].clock === Number(after) &&
-        Number(after) > Math.max(Number(before), (packet!.message as any).clock)
+        clocks.join() === `${before},${after}` && step.message!.type !== "call" && Number(after) > step.message!.clock
       );
     },
   ],
@@ -92,36 +92,38 @@ const ideas: readonly (readonly [string, RegExp, (turn: Turn, ...groups: string[
     "spanner",
     /ended past (\d+), and Ben's timestamp was rounded up to (\d+).*never spoke/,
     (turn, ann, ben) => {
-      const stamps = ["A1", "B1"].map((id) => statesOf(turn)[id].log.entries.at(-1).at);
-      return (
-        stamps.join() === `${ann},${ben}` &&
-        stamps[0] < stamps[1] &&
-        turn.run.events.every(({ sent }) => sent.length === 0)
-      );
+      const trace = traceOf<SpannerTypes>(turn);
+      const stamps = ["A1", "B1"].map((id) => trace.stateOf(id).log.entries.at(-1)!.at);
+      return stamps.join() === `${ann},${ben}` && Number(ann) < Number(ben) && sentIn(trace).length === 0;
     },
   ],
   [
     "anti-entropy",
     /All three have/,
-    (turn) => new Set(Object.values(statesOf(turn)).map(({ entries }) => entries.x.value)).size === 1,
+    (turn) =>
+      new Set(Object.values(traceOf<AntiEntropyTypes>(turn).states).map(({ entries }) => entries["x"]!.value)).size ===
+      1,
   ],
   [
     "f4",
     /Any ten blocks rebuild.*Four of the fourteen/,
     (turn) => {
       const { data, parity } = turn.setup.parameters;
-      const { last } = Object.values(statesOf(turn)).find(({ role }) => role === "router").disk;
-      return data === 10 && parity === 4 && last.blocks === 10 && last.why === "";
+      const { last } = routerIn(traceOf<F4Types>(turn))!.disk;
+      return data === 10 && parity === 4 && last?.blocks === 10 && last.why === "";
     },
   ],
   [
     "grpc",
     /Sent twice, charged once/,
     (turn) => {
-      const requests = sentIn(turn, "HEADERS").filter(({ says }) => says === "request");
-      const { payment } = requests.at(-1);
+      const trace = traceOf<GrpcTypes>(turn);
+      const ids = sentIn(trace).flatMap(({ message }) =>
+        message.type === "HEADERS" && message.says === "request" ? [message.payment] : [],
+      );
+      const server = trace.stateOf("Server");
       return (
-        requests.filter((one) => one.payment === payment).length === 2 && statesOf(turn)["Server"].paid[payment] === 1
+        ids.filter((id) => id === ids.at(-1)).length === 2 && server.role === "server" && server.paid[ids.at(-1)!] === 1
       );
     },
   ],

@@ -55,11 +55,14 @@ const press = (state: TurnState, label: string): TurnState =>
 const coffeeChosen = (): TurnState =>
   play(make(start("paxos", "twoValues"), "Propose coffee at Rome"), "Hold “join ballot 2?” to Oslo");
 
-it("opens calmly with one request, and leads on to the first goal once that has played out", () => {
+it("opens calmly with one request, and leads on to the first goal once the idea has been shown", () => {
   const opened = openPage(findLab("paxos")!, { lab: "paxos" }) as TurnState;
   expect([opened.playing, opened.length - opened.cursor, labels(opened)]).toEqual([false, 0, ["Propose tea at Oslo"]]);
-  const played = press(opened, "Propose tea at Oslo");
-  expect(outcome(played).title).toMatch(/^So far, so good/);
+  const played = ["Propose tea at Oslo", "Lose the message to Rome", "Propose coffee at Rome"].reduce(
+    (at, label) => press(at, label),
+    opened,
+  );
+  expect(outcome(played).title).toBe("Rome wanted coffee, but proposed tea");
   const goal = press(played, "Now break it");
   expect([goal.mode.turn.challenge, outcome(goal).listsGoals]).toEqual([firstChallenge(goal.lab)!.id, true]);
 });
@@ -168,7 +171,7 @@ it("erases Raft's committed entry with the next write, as the win says that it w
 
 it("keeps waiting while the news from a crashed leader is still on its way", () => {
   const crashed = make(start("paxos", "overturn"), "Crash Oslo");
-  expect([crashed.playing, outcome(crashed).title]).toEqual([false, expect.stringMatching(/^The clock is waiting/)]);
+  expect([crashed.playing, outcome(crashed).remark]).toEqual([false, expect.stringMatching(/^Time has stopped/)]);
 });
 
 it("stops at the refusal, names the rule, and wins the replay without it", () => {
@@ -226,7 +229,7 @@ it("lets the reader predict Raft's vote, and then stops on the refusal", () => {
     "Restart S3",
     "Let S3 stand for election",
   );
-  expect([asking.playing, outcome(asking).title]).toEqual([false, expect.stringMatching(/^The clock is waiting/)]);
+  expect([asking.playing, outcome(asking).remark]).toEqual([false, expect.stringMatching(/^Time has stopped/)]);
   const foiled = press(asking, "Play on");
   expect(outcome(foiled).title).toBe("One rule stopped you: “Vote only for an up-to-date log”");
   expect(foiled.mode.turn.run.events[foiled.cursor - 1]?.node).toBe("S2");
@@ -314,7 +317,7 @@ it("still leads to the next goal if the user moves after a win", () => {
 
 it("says when a run has ended without reaching the goal, even if the user only watched", () => {
   const watched = press(start("paxos", "overturn"), "Play on");
-  expect([outcome(watched).title, labels(watched)[0]]).toEqual([expect.stringMatching(/^Not this time/), "Try again"]);
+  expect([outcome(watched).remark, labels(watched)[0]]).toEqual([expect.stringMatching(/^Not this time/), "Try again"]);
 });
 
 it("never opens a goal by saying that the run is over", () => {
@@ -339,7 +342,7 @@ it("names the chance for which the clock has stopped, and what a near miss lacke
 it("says that fewer failures would have lost the photo", () => {
   const opened = start("f4", "alone");
   const failures = allMoves(opened.mode.turn).filter((move) => JSON.stringify(move).includes('"what":"disk"'));
-  const end = failures.reduceRight((state, move) => run(update(state, { kind: "move", move })), opened);
+  const end = failures.slice(0, 14).reduceRight((state, move) => run(update(state, { kind: "move", move })), opened);
   expect(outcome(end).text).toContain("The photo is lost, but that took 14 failures, and fewer would do.");
   expect(outlookOf(end.mode.turn).headline).toBe("The photo is lost.");
 });

@@ -70,10 +70,8 @@ it("opens calmly with one request, and leads on to the first goal once the idea 
 it("does not call a run good after a fault", () => {
   const opened = openPage(findLab("paxos")!, { lab: "paxos" }) as TurnState;
   const played = play(opened, "Crash Rome", "Propose tea at Oslo");
-  expect([outcome(played).title, labels(played)]).toEqual([
-    outcome(opened).title,
-    expect.arrayContaining(["Now break it"]),
-  ]);
+  expect([outcome(played).tone, labels(played)]).toEqual(["banner", ["Back to the first move", "Restart Rome"]]);
+  expect(labels(press(played, "Restart Rome"))).toEqual(["Propose coffee at Rome"]);
 });
 
 it("replays the moves under another setting, and names that setting in the win", () => {
@@ -286,7 +284,7 @@ it("remembers that a win was shown, and not the user's own", () => {
 
 it("does not lead on from the first act while a node is still at work", () => {
   const waiting = make(openTurn(startTurn(findLab("spanner")!)), "Let Ann write at A1");
-  const leadsOn = (state: typeof waiting) => outcome(state).offers.some(({ label }) => label === "Now break it");
+  const leadsOn = (state: typeof waiting) => outcome(state).offers.some(({ isMain }) => isMain);
   expect([leadsOn(waiting), leadsOn(run(waiting))]).toEqual([false, true]);
 });
 

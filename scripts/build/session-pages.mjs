@@ -23,7 +23,7 @@ const parts = {
   "read-it": "src/webview/path/read/read-it.tsx",
   think: "src/webview/path/lazy-think.ts",
   meeting: "src/webview/meeting/meeting-view.tsx",
-  "simulation-pane": "src/webview/pages/session/simulation-pane.tsx",
+  "run-view": "src/webview/pages/session/run-view.tsx",
   paper: "src/webview/pdf/paper-controller.tsx",
 };
 
@@ -51,7 +51,7 @@ function chunkFor(users) {
   // The little that the website's script shares with the parts is not worth a request.
   if (pagesUsing.join() === "site") return "reader,site";
   // A guide's stage must not wait for the rest of the simulation's page.
-  if (users.join() === "site-lab,simulation-pane") return "simulation page";
+  if (users.join() === "site-lab,run-view") return "simulation page";
   if (pagesUsing.length > 0) return pagesUsing.join();
   return ["players", "stage"].find((part) => users.includes(part)) ?? "other parts";
 }

@@ -1,15 +1,11 @@
-// The contract between a published website's documents and the script that hosts them in the browser, and between a
-// session and the simulation in its frame.
+// The contract between a published website's documents and the script that hosts them in the browser.
 import * as z from "zod/mini";
 import type { IndexedLab, IndexedPage, IndexedSession } from "../reading/search/documents";
 import { routeFactsSchema } from "./compat/route-facts";
 import { linkingSentenceSchema } from "./lab";
 import { noteSchema } from "./note";
 import { citablePaperSchema } from "./reader";
-import type { RpcContract } from "./rpc";
-import { labTarget } from "./run";
 
-const emptySchema = z.object({});
 const urls = z.record(z.string(), z.string());
 
 const namingSchema = z.object({ reading: z.string(), checkSuffix: z.string() });
@@ -38,8 +34,8 @@ const sessionData = z.object({
   paperUrls: urls,
   /** The folder of each season (a series of meetings), by id. */
   seasons: urls,
-  /** The titles of the simulations that the page can open, by id. */
-  labs: urls,
+  /** The URL of each simulation's paper, if the session reads it, by the simulation's id. */
+  labPapers: urls,
   /** The module URL of each user-written simulation, by id, relative to the assets folder. */
   code: urls,
   /** The anchor that the page's own address leads to: the minutes, once there are any. */
@@ -95,17 +91,3 @@ export interface SearchCorpus {
     readonly page: IndexedPage;
   }[];
 }
-
-/** The requests that a session's page handles for the simulation in its iframe. */
-export const frameParentContract = {
-  /** The frame is listening. */
-  ready: { params: emptySchema },
-  /** The run has changed, and `fragment` now encodes it. */
-  moved: { params: z.object({ fragment: z.string() }) },
-  openSession: { params: z.object({ path: z.string(), anchor: z.optional(z.string()) }) },
-} as const satisfies RpcContract;
-
-/** The requests that the iframe handles. */
-export const frameChildContract = {
-  show: { params: labTarget },
-} as const satisfies RpcContract;

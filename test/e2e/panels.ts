@@ -325,3 +325,12 @@ export async function scrollText(reader: Frame, offset: number): Promise<void> {
     window.scrollTo({ top, behavior: "instant" });
   }, offset);
 }
+
+export const takeControls = (page: Page | Frame): Promise<void> =>
+  page.getByRole("button", { name: "Take the controls" }).click();
+
+export const followText = (page: Page | Frame): Promise<void> =>
+  page.getByRole("button", { name: "Follow the text" }).click();
+
+export const showYourRun = (page: Page | Frame): Promise<void> =>
+  page.getByRole("button", { name: /^Your run/ }).click();

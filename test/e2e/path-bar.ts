@@ -36,7 +36,7 @@ export async function openSection(reader: Reader, section: string): Promise<void
   await openPart(reader, "Paper");
   await reader.locator(".read-paper[aria-busy=false]").waitFor();
   const outline = reader.locator(".read-outline");
-  if (!(await outline.isVisible())) await reader.getByRole("button", { name: /^Outline/ }).click();
+  if (!(await outline.isVisible())) await reader.getByRole("button", { name: /^Contents: / }).click();
   const name = /^[\d.]+$/.test(section) ? new RegExp(`^${section.replaceAll(".", "\\.")} `) : section;
   await outline.getByRole("button", { name }).first().click();
 }

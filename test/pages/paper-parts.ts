@@ -79,10 +79,27 @@ export const painted = (page: Page, highlight: string): Promise<readonly string[
     highlight,
   );
 
-/** Follows a link to a simulation in the margin, as a section's note may have. */
-export const playInMargin = (page: Page, target: { readonly lab: string; readonly scenario?: string }): Promise<void> =>
-  page.locator(".read-margin").evaluate((margin, dataset) => {
-    const link = margin.appendChild(Object.assign(document.createElement("a"), { href: "#" }));
+/** Opens a list of the paper's contents. */
+export async function openContents(page: Page, tab = "Sections"): Promise<Locator> {
+  const contents = page.locator(".read-outline");
+  if (!(await contents.isVisible())) await page.getByRole("button", { name: /^Contents: / }).click();
+  await contents.getByRole("tab", { name: tab }).click();
+  return contents;
+}
+
+/** What the pane shows while it follows any text but the guide. */
+export const besideText = (page: Page): Locator => page.getByRole("region", { name: "Beside the text" });
+
+export const showNoteList = (page: Page): Promise<void> => page.getByTitle("My summary and notes").click();
+
+/** Closes the list of notes, or the picture of something that was pressed. */
+export const closeBeside = (page: Page): Promise<void> =>
+  besideText(page).getByRole("button", { name: "Close", exact: true }).click();
+
+/** Follows a link to a scenario, as the guide's paragraph on a section may have. */
+export const playBeside = (page: Page, target: { readonly lab: string; readonly scenario: string }): Promise<void> =>
+  besideText(page).evaluate((pane, dataset) => {
+    const link = pane.appendChild(Object.assign(document.createElement("a"), { href: "#" }));
     Object.assign(link.dataset, dataset);
     link.click();
     link.remove();

@@ -19,6 +19,7 @@ import { otherChapters, paperUrl } from "./guides";
 import { seasonFolders } from "./link-urls";
 import { progressScope, sharedPapers } from "../../reading/papers/session-papers";
 import { isText } from "../../reading/session/reading-kind";
+import { findCitedPaper } from "../../lab-kit/cited-paper";
 
 export function sessionData(site: SiteContent, season: SiteSeason, session: Session, root: string): SessionData {
   const { id, title, readings, paper, seasonLinks } = session;
@@ -41,6 +42,11 @@ export function sessionData(site: SiteContent, season: SiteSeason, session: Sess
       pdf === undefined ? [] : [[`${guideName(guide)}/${reading}`, pdf] as const],
     ),
   );
+  const labPapers = labs.flatMap((lab) => {
+    const reading = findCitedPaper(lab.paper, readings);
+    const url = reading && paperUrl(site, season, reading, root);
+    return url === undefined ? [] : [[lab.id, url] as const];
+  });
   return {
     page: "session",
     root,
@@ -57,7 +63,7 @@ export function sessionData(site: SiteContent, season: SiteSeason, session: Sess
       .map((reading) => ({ id: reading.id, title: reading.title, own: false })),
     paperUrls: Object.fromEntries([...paperUrls, ...borrowedUrls]),
     seasons: seasonFolders(site),
-    labs: Object.fromEntries(labs.map((lab) => [lab.id, lab.title])),
+    labPapers: Object.fromEntries(labPapers),
     code: userLabModules(labs),
     opensAt: hasMinutes(session) ? minutesAnchorOf(session) : undefined,
     notes: [...(season.notes.get(id) ?? [])],

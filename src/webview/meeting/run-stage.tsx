@@ -10,7 +10,7 @@ import { ChartScene } from "../stage/chart-scene";
 import { useClipPlayback } from "../player/clip/clip-playback";
 import { ClipView } from "../stage/clip-view";
 import type { Takeover } from "../player/clip/clip-picture";
-import { TakenClip } from "../stage/taken-clip";
+import { TakenClip } from "./taken-clip";
 import { Alert } from "../ui/alert";
 import { Button } from "../ui/button";
 import { useSize } from "../ui/use-size";
@@ -84,7 +84,7 @@ function Run({ played, isRevealed, hidden = [] }: PlayedProps): JSX.Element {
   };
   return turn ? (
     <div class="stage-frame shows-turn">
-      <TakenClip takeover={turn} leave={() => setTurn(undefined)} isSealed />
+      <TakenClip takeover={turn} leave={() => setTurn(undefined)} />
     </div>
   ) : (
     <div class="stage-frame shows-run">

@@ -77,8 +77,8 @@ export class Pane implements HandoverPort {
     this.#request({ kind: "named", run: this.#begin(target), isOfSession: this.#session.hasLab(target.lab) });
   }
 
-  openLink(target: LabTarget): void {
-    this.#request({ kind: "linked", run: this.#begin(target) });
+  openLink(target: LabTarget, proposal?: string): void {
+    this.#request({ kind: "linked", run: { ...this.#begin(target), proposal } });
   }
 
   restore(saved: SavedLab): void {

@@ -11,6 +11,8 @@ export interface Passage {
   readonly name?: string | undefined;
   /** The title of whatever the pane shows for it. */
   readonly title?: string | undefined;
+  /** The id of the reading that it is about, if the session has several guides. */
+  readonly reading?: string | undefined;
   /** The id of the protocol's vocabulary that the text uses. */
   readonly vocabulary?: string | undefined;
 }
@@ -20,6 +22,8 @@ export interface Run {
   /** The Unix time at which it began, in milliseconds. */
   readonly id: number;
   readonly target: LabTarget;
+  /** The id of the proposal with which it opens. */
+  readonly proposal?: string | undefined;
   /** Its latest state, which supersedes `target`. */
   readonly saved?: SavedLab | undefined;
   /** The simulation's title, once it has loaded. */
@@ -61,7 +65,7 @@ const pinned = (run: Run, isWide = false): PaneState => ({ kind: "pinned", run, 
 const trying = (run: Run, at: Passage | undefined): PaneState =>
   at ? { kind: "trying", run, at: at.id } : pinned(run);
 
-/** Whether `run` began at the picture that `taken` continues. Until it has moves, the pictured moment must match too. */
+/** Whether `run` began at the picture that `taken` continues. Without moves, the moment must match too. */
 function beganAtSamePicture(run: Run, taken: Run): boolean {
   const setupOf = ({ lab, scenario, off, parameters }: LabTarget) => [lab, scenario, off, parameters];
   if (run.from?.id !== taken.from?.id) return false;

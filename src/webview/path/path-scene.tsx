@@ -10,7 +10,7 @@ import type { PathHost } from "./step-props";
 
 interface PathProps {
   readonly path: Path;
-  readonly host: Pick<PathHost, "openLab" | "stills">;
+  readonly host: Pick<PathHost, "stills">;
 }
 
 interface SceneProps extends PathProps {
@@ -28,7 +28,6 @@ export function PathScene({ path, host, scene, isAsking = false, isStill = isAsk
       scenes={[]}
       casts={castsFor(path, scene.reading)}
       showing={{ id: 0, scene, plays: !isStill, isAsking }}
-      openLab={host.openLab}
       stills={host.stills}
     />
   );

@@ -58,8 +58,6 @@ export interface PathHost extends ReaderHost {
   readonly drafts: DraftStore;
   /** Opens a simulation beside the path. */
   readonly openLab: (target: LabTarget) => void;
-  /** Gives the picture's half of the page back to the step. */
-  readonly closeSimulation: () => void;
   readonly showNote: (note: Note) => void;
 }
 

@@ -2,7 +2,6 @@
 import * as z from "zod/mini";
 import type { Note } from "../../wire/note";
 import { paperViewportSchema } from "../../wire/paper-viewport";
-import { labTarget } from "../../wire/run";
 import type { ReaderHost } from "../platform/connection";
 import { historySchema } from "../platform/page-history";
 
@@ -12,8 +11,6 @@ export const savedPaperSchema = z.object({
   step: z.optional(z.string()),
   jumps: z.optional(historySchema(paperViewportSchema)),
   pinned: z.optional(z.string()),
-  /** The simulation beside the page, with the rule that is crossed out and the reader's turn. */
-  playing: z.optional(z.object({ target: labTarget, breaks: z.optional(z.string()), turn: z.optional(labTarget) })),
   /** Read only by `migrations/page-drafts.ts`. */
   drafts: z.optional(z.unknown()),
 });
@@ -24,6 +21,8 @@ export interface PaperHost extends ReaderHost {
   readonly save: (saved: SavedPaper) => void;
   /** Returns to the screen or the panel from which the reader came. */
   readonly goBeyond: () => void;
+  /** Switches a rule of the reader's run. Returns false unless a run with that rule is on screen. */
+  readonly switchRule: (rule: { readonly lab: string; readonly id: string }) => boolean;
   /** Unfolds the form that sends a question. Undefined if the session has no group. */
   readonly askGroup?: ((question: Note) => void) | undefined;
 }

@@ -56,8 +56,8 @@ export class PaperIdeas {
     const line = state.content?.passages.paper.lines[at.line];
     if (!line || !idea.clip) return;
     viewer.holdInPlace(line);
-    const playing = { target: idea.clip.target, idea };
-    store.dispatch({ kind: "switched", data: { playing, openIdea: undefined, report: undefined } });
+    const pressed = { kind: "run", target: idea.clip.target, idea } as const;
+    store.dispatch({ kind: "switched", data: { pressed, openIdea: undefined, picturedRules: undefined } });
   }
 
   async refreshKnown(): Promise<void> {

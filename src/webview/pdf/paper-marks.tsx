@@ -12,14 +12,14 @@ import { EnlargeButtons } from "./stream/enlarge-buttons";
 
 export function PaperMarks({ paper }: { readonly paper: OpenPaper }): JSX.Element | null {
   const { state, viewer, actions, notes } = paper;
-  const { content, extent, playing } = state;
+  const { content, extent, pressed } = state;
   const { map } = viewer;
   const blocks = useMemo(
     () => (content && extent ? lineBlocks(content.passages.paper.lines, extent) : []),
     [content, extent],
   );
   if (!content) return null;
-  const played = content.passages.floats.find(({ name }) => name === playing?.figure);
+  const played = content.passages.floats.find(({ name }) => pressed?.kind === "run" && name === pressed.figure);
   return (
     <>
       {blocks.flatMap(({ page, isLeftColumn, ...block }) => {

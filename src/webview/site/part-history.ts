@@ -33,18 +33,19 @@ export class PartHistory {
     if (this.#hasStarted && this.#following === 0) history.pushState({ part }, "", urlWith(this.#run ?? part));
   }
 
-  /** Records the run beside the part. `addsEntry` lets Back close it. */
-  showRun(run: string, addsEntry = false): void {
+  /** Records the run in the pane. It gets an entry, so that Back follows the text again. Later runs reuse it. */
+  showRun(run: string): void {
+    const addsEntry = this.#run === undefined && !currentEntry()?.isRun;
+    if (addsEntry) this.keepScrollPosition();
     this.#run = run;
     if (addsEntry) history.pushState({ part: this.#part, isRun: true }, "", urlWith(run));
     else this.#replace();
   }
 
-  /** Unless `staysOnEntry`, returns to the entry from which the run was opened. */
-  closeRun(staysOnEntry: boolean): void {
+  /** Stays on the run's entry, because going back would undo the scrolling that may have closed the run. */
+  closeRun(): void {
     this.#run = undefined;
-    if (currentEntry()?.isRun && !staysOnEntry) history.back();
-    else this.#replace({ isRun: false });
+    if (this.#following === 0) this.#replace();
   }
 
   /** Adds an entry from which Back returns to `top`. Returns false beside a run, because Back must close that. */
@@ -90,7 +91,7 @@ export class PartHistory {
     }
   }
 
-  #replace(change?: Partial<Entry>): void {
-    history.replaceState({ ...currentEntry(), ...change, part: this.#part }, "", urlWith(this.#run ?? this.#part));
+  #replace(): void {
+    history.replaceState({ ...currentEntry(), part: this.#part }, "", urlWith(this.#run ?? this.#part));
   }
 }

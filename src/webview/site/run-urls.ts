@@ -1,11 +1,12 @@
 // Encodes a run in a URL's fragment, and decodes it again.
+import * as z from "zod/mini";
 import { escapeHtml } from "../../reading/markdown/escape";
 import { safeDecodeUri } from "../../reading/page/anchor";
 import { readLink, writeRunLink } from "../../wire/link-text";
-import type { LabTarget } from "../../wire/run";
+import { type LabTarget, savedLabSchema } from "../../wire/run";
 import { runFragmentPrefix } from "../../wire/site-links";
-import { quietButton } from "../platform/html-element";
-import { announce, announceFailure } from "../ui/status";
+import { storedValue } from "../platform/stored";
+import { announce } from "../ui/status";
 import { copyToClipboard } from "./browser";
 
 export const encodeRunFragment = ({ tab: _tab, casts: _casts, ...run }: LabTarget): Promise<string> =>
@@ -20,10 +21,17 @@ export async function parseRunFragment(fragment: string): Promise<LabTarget | un
   return link.kind === "run" ? link.run : undefined;
 }
 
-/** Returns a button that copies the HTML for embedding the current run in another page. */
-export const embedButton = (current: () => { readonly url: string; readonly title: string }): HTMLButtonElement =>
-  quietButton("Embed", () => {
-    const { url, title } = current();
-    const html = `<iframe src="${escapeHtml(url)}" title="${escapeHtml(title)}" width="100%" height="640" allow="clipboard-write"></iframe>`;
-    announceFailure(copyToClipboard(html).then(() => announce("Copied the HTML that embeds this run.")));
-  });
+/** A URL encodes one branch of a run. This keeps the others when the tab is reloaded. */
+export const lastRun = storedValue(
+  `${location.pathname} run`,
+  z.object({ fragment: z.string(), saved: savedLabSchema }),
+  "sessionStorage",
+);
+
+/** Copies the HTML that embeds a simulation's page in another. */
+export async function copyEmbedding(url: string, title: string): Promise<void> {
+  await copyToClipboard(
+    `<iframe src="${escapeHtml(url)}" title="${escapeHtml(title)}" width="100%" height="640" allow="clipboard-write"></iframe>`,
+  );
+  announce("Copied the HTML that embeds this run.");
+}

@@ -1,12 +1,11 @@
 // The host of a session's page on a website.
 import * as z from "zod/mini";
-import { isExercise } from "../../labs/exercises";
 import { writeAnnotations } from "../../reading/notes/notes-annotations";
 import { safeDecodeUri } from "../../reading/page/anchor";
 import { briefAsHtml } from "../../reading/export/export-brief";
 import { readerCoreContract, readerPageContract } from "../../wire/reader";
 import type { RpcHandlers, RpcPeer } from "../../wire/rpc";
-import type { frameParentContract, SessionData } from "../../wire/site";
+import type { SessionData } from "../../wire/site";
 import {
   introAnchor,
   matchFragmentPrefix,
@@ -26,7 +25,7 @@ import { addNotes, type BrowserNotes, browserNotes } from "./browser-notes";
 import { paperHandlers } from "./browser-papers";
 import { PartHistory } from "./part-history";
 import { askHandlers, enableQuestionForm } from "./question-form";
-import { SimulationPane } from "./simulation-pane";
+import { createRunHost } from "./run-host";
 import { storedValue } from "../platform/stored";
 import { connectToPage } from "./transports";
 import { type BrowserProgress, browserProgress } from "./browser-progress";
@@ -49,13 +48,10 @@ export function startSessionHost(data: SessionData): void {
   gatherAnswerDrafts(data, nameOf, progress.migratedAnswers);
   const openPath = (path: string, anchor: string | undefined): void => {
     if (path !== data.path) return location.assign(withAnchor(data.root + path, anchor));
-    pane.uncoverText();
     if (anchor !== undefined) announceFailure(page.call("reveal", { anchor }));
   };
-  const openSession: RpcHandlers<typeof frameParentContract>["openSession"] = ({ path, anchor }) =>
-    openPath(path, anchor);
   const parts = new PartHistory();
-  const pane: SimulationPane = new SimulationPane(data, parts, { openSession });
+  const runs = createRunHost(data, parts, (method, params) => page.call(method, params));
   // A link from the chat opens the session's own page. A reload, or Back, returns to whatever the member was reading.
   const [visit] = performance.getEntriesByType("navigation");
   const isFreshVisit =
@@ -65,7 +61,7 @@ export function startSessionHost(data: SessionData): void {
       parts.follow(
         async (fragment) => {
           if (front !== undefined) await page.call("reveal", { anchor: front });
-          return pane.followUrl(fragment);
+          return runs.followUrl(fragment);
         },
         (fragment) => follow(page, fragment),
       ),
@@ -93,11 +89,7 @@ export function startSessionHost(data: SessionData): void {
         settings: defaultPageSettings,
       };
     },
-    openLab: async (target) => {
-      if (isExercise(target.lab) && !Object.hasOwn(data.code, target.lab))
-        throw new Error("This needs an editor. Install IDSRG Reader in VS Code to write code and do the exercises.");
-      await pane.open(target);
-    },
+    ...runs.handlers,
     codeOf: ({ lab }) => loadUserCode(data.code, lab),
     openSession: ({ session, anchor }) => openPath(pathOf(data, session), anchor),
     openExternal: ({ href }) => openInNewTab(href),
@@ -191,7 +183,7 @@ function leaveClicksToBrowser(beforeLink: () => void): void {
   addEventListener("click", onClick, true);
 }
 
-/** On a narrow screen, the stage would otherwise be pinned above the minutes. */
+/** On a narrow screen, the stage would otherwise cover the minutes. */
 function showStageAfterMinutes(): void {
   const article = document.querySelector(".site-record");
   const guide = article?.querySelector(".borrowed, [data-scene]");

@@ -1,4 +1,4 @@
-// The two connections on a website: from a page to its host in the same window, and from a session to its frame.
+// The connection from a website's page to its host, which runs in the same window.
 import { type RpcContract, RpcPeer, type RpcPeerOptions } from "../../wire/rpc";
 import { setSiteTransport, type Transport } from "../platform/connection";
 
@@ -22,18 +22,6 @@ export function connectToPage<Serves extends RpcContract, Calls extends RpcContr
     ...state,
     postMessage: (message) => queueMicrotask(() => void peer.receive(message)),
     onMessage: (listener) => listen(listener),
-  });
-  return peer;
-}
-
-/** Exchanges messages with one window, and only while that window has this page's origin. */
-export function connectToWindow<Serves extends RpcContract, Calls extends RpcContract>(
-  other: () => Window | null | undefined,
-  endpoint: Endpoint<Serves, Calls>,
-): RpcPeer<Serves, Calls> {
-  const peer = new RpcPeer({ ...endpoint, log, post: (message) => other()?.postMessage(message, "/") });
-  addEventListener("message", ({ source, origin, data }) => {
-    if (source === other() && origin === location.origin) void peer.receive(data);
   });
   return peer;
 }

@@ -1,6 +1,6 @@
 // A scene's handle, by pointer, touch, keyboard and text.
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
+import { eventually, followText, simulationBeside, takeControls } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
@@ -88,8 +88,9 @@ test("a handle follows the text, the keys, the pointer and a finger, and a switc
   });
 
   await step("the reader can play on from that run", async () => {
-    await stage.getByRole("button", { name: "Your turn" }).click();
-    await stage.getByRole("button", { name: "Back to the run" }).click();
+    await takeControls(page);
+    await simulationBeside(page).locator(".player.turn").waitFor();
+    await followText(page);
     await eventually(spoken).toMatch(/^at time 800/);
   });
 });

@@ -140,7 +140,7 @@ async function print({ page, call }: Visit): Promise<void> {
   expect.soft(await isBlurred(inText(page, "Nobody yields"))).toBe(false);
 }
 
-test("on a phone the stage stays above the text, and a reader left in the article returns to it", async () => {
+test("on a phone the stage stays below the text, and a reader left in the article returns to it", async () => {
   const { page, editor } = await openSession(story, {
     viewport: { width: 390, height: 760 },
     // The last release showed the article while a step of the paper was open.
@@ -149,18 +149,20 @@ test("on a phone the stage stays above the text, and a reader left in the articl
   });
   await currentPart(page).filter({ hasText: "Guide" }).waitFor();
   expect.soft(await page.evaluate(() => scrollY)).toBeGreaterThan(300);
-  await readAt(inText(page, "Rome wants coffee"), 0.55);
+  await readAt(inText(page, "Rome wants coffee"), 0.12);
   await untilStaged(page, "What does Rome propose?");
   const width = await page.evaluate(() => document.documentElement.clientWidth);
   const stage = await boxOf(stageOf(page));
-  expect.soft([stage.y, stage.width]).toEqual([0, width]);
+  expect
+    .soft([Math.round(stage.y + stage.height), stage.width])
+    .toEqual([(await boxOf(page.locator(".pane-bar"))).y, width]);
   expect.soft(await isOnScreen(page.getByRole("button", { name: "Tea." }))).toBe(true);
   expect.soft(await page.evaluate(() => document.documentElement.scrollWidth)).toBe(width);
   const outcome = inText(page, "Rome adopts the earlier vote");
   expect.soft(await isBlurred(outcome)).toBe(true);
-  await readAt(outcome, 0.5);
+  await readAt(outcome, 0.1);
   await untilStaged(page, "Rome gives in");
-  expect.soft(await isBlurred(outcome), "once the question is behind the stage").toBe(false);
+  expect.soft(await isBlurred(outcome), "once the question has left the screen").toBe(false);
   await editor.settled();
   expect.soft(await findings(page, "a phone")).toEqual([]);
 });

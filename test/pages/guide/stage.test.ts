@@ -2,7 +2,8 @@
 // same rule beside the PDF and in the brief.
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
+import { besideText } from "../paper-parts";
+import { eventually, simulationBeside, takeControls } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { column } from "../../papers/ledger";
@@ -163,11 +164,11 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
   await step("the paper's own sentence plays the same pair", async () => {
     await page.locator(".to-read").click();
     await page.locator(".rule-switch").press("Space");
-    const player = page.locator(".beside-player");
+    const player = besideText(page);
     await player.getByText(harm).waitFor();
     await player.getByText("Rome ignored Cairo.").waitFor();
-    await player.getByRole("button", { name: "Your turn" }).click();
-    await player.locator(".player.turn").waitFor();
+    await takeControls(page);
+    await simulationBeside(page).locator(".player.turn").waitFor();
   });
 
   await step("the brief keeps the guide's sentence and its run", async () => {

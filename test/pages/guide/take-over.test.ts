@@ -1,5 +1,6 @@
 // Touching a guide's run hands it to the reader, from the state that the picture shows.
 import { expect, test } from "vitest";
+import { followText, simulationBeside } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { openSession, sessionFrom } from "../session-page";
@@ -33,11 +34,11 @@ Oslo crashes.
 
 ${filler}`);
 
-test("a click on a run's picture, or “Your turn”, plays on from its state", async () => {
+test("a click on a run's picture, or “Take the controls”, plays on from its state", async () => {
   const { page } = await openSession(session, { viewport: { width: 1000, height: 640 } });
   await page.emulateMedia({ reducedMotion: "reduce" });
   const stage = stageOf(page);
-  const player = stage.locator(".player.turn");
+  const player = simulationBeside(page).locator(".player.turn");
   const slider = stage.getByRole("slider");
   await readAt(page.getByText(/^The keepers/).first());
   await slider.press("End");
@@ -52,19 +53,21 @@ test("a click on a run's picture, or “Your turn”, plays on from its state", 
     await player.getByRole("button", { name: /^Node Oslo/ }).click();
     await player.getByRole("button", { name: /^Node Oslo, down/ }).waitFor();
   });
-  await step("the keyboard leaves it and begins another", async () => {
-    await stage.getByRole("button", { name: "Back to the run" }).press("Enter");
-    await stage.getByRole("button", { name: "Your turn" }).and(page.locator(":focus")).press("Enter");
+  await step("the keyboard leaves it and resumes it", async () => {
+    await player.press("Escape");
+    await page.getByRole("button", { name: "Take the controls" }).press("Enter");
+    await player.getByRole("button", { name: /^Node Oslo, down/ }).waitFor();
     await player.and(page.locator(":focus")).waitFor();
   });
   await step("an open question cannot be played past", async () => {
     await readAt(page.getByText("Oslo crashes.", { exact: true }));
+    await followText(page);
     await stage.getByText("What will Rome propose?").waitFor();
     await picture.locator("svg.scene").waitFor();
     expect(
       await stage
         .locator(".touch-areas")
-        .or(stage.getByRole("button", { name: "Your turn" }))
+        .or(page.getByRole("button", { name: "Take the controls" }))
         .count(),
     ).toBe(0);
   });

@@ -13,7 +13,7 @@ import { makePdf } from "../../papers/make-pdf";
 import { journal, preprint, setPaper } from "../../papers/set-paper";
 import { openOverview } from "../../e2e/path-bar";
 import { lighthouseText } from "../lighthouse";
-import { highlighted, line } from "../paper-parts";
+import { besideText, closeBeside, highlighted, line, openContents } from "../paper-parts";
 import { choosing } from "../../stand-in/prompts";
 import { world } from "../../stand-in/vscode";
 import { home, uriOf } from "../../stand-in/window";
@@ -137,11 +137,11 @@ test("a PDF is highlighted in three actions, recognised, listed, reloaded when i
   await simulation.getByRole("button", { name: "Break it" }).waitFor();
   expect(window.tabs).toHaveLength(1);
   await page.getByRole("button", { name: "Simulate Figure 8" }).click();
-  await simulation.getByRole("button", { name: /Figure 8/ }).waitFor();
+  await besideText(page).getByRole("heading", { name: "Figure 8" }).waitFor();
 
   await step("the PDF and its guide have one row in the sidebar, and one tab with the session's name", async () => {
     const titles = () => window.tabs.map(({ panel }) => panel.title);
-    await page.getByRole("button", { name: "Close the simulation" }).click();
+    await closeBeside(page);
     await window.run("idsrg.open", { session: "raft" });
     expect(titles()).toEqual(["Raft"]);
     await window.run("idsrg.readPdf", uriOf(`${folder}/download.pdf`));
@@ -173,7 +173,7 @@ test("a shared paper includes its figures, without the reader's highlights or th
   await window.run("idsrg.readPdf", uriOf(`${folder}/preprint.pdf`));
   const { page } = window;
   await highlight(workspace, page, "Latency during");
-  await page.getByRole("tab", { name: "About" }).click();
+  await openContents(page, "About");
   world.answer = choosing(["Share Paper", "Copy Request"]);
   await page.getByRole("button", { name: "Draft a guide with your assistant" }).click();
   const copy = () => editor.disk.paths.find((path) => path.endsWith(".idsrg/shared-papers/ferry.json"));
@@ -208,7 +208,7 @@ test("a paper is shared with consent, its draft opens with the reader's notes an
   await highlight(workspace, page, "We believe");
   expect(read(`${home}/pdfs/Ferry.md`)).toContain("We believe");
 
-  await page.getByRole("tab", { name: "About" }).click();
+  await openContents(page, "About");
   const draft = async (): Promise<void> => {
     await page.getByRole("button", { name: "Draft a guide with your assistant" }).click();
     await editor.settled();
@@ -231,7 +231,7 @@ test("a paper is shared with consent, its draft opens with the reader's notes an
   write(file, ferryGuide.replace("(Figure 1)", "(Figure 2)"));
   const guide = await window.frameWith(".masthead .draft-mark");
   await guide.locator(".path-track .to-read").click();
-  await guide.getByRole("complementary", { name: "Margin" }).getByText("The authors put").waitFor();
+  await besideText(guide.page()).getByText("The authors put").waitFor();
   await guide.locator(".path-bar").getByText("Drafted by an assistant").waitFor();
   await editor.settled();
   expect(await highlighted(guide.page())).toHaveLength(1);

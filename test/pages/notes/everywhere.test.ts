@@ -78,17 +78,17 @@ readings:
 ---
 `);
 
-test("a note stays readable while the margin holds a picture", async () => {
+test("a note stays readable while the pane holds a picture", async () => {
   const { page, editor } = await openReadIt(illustrated, printed, { viewport: { width: 1232, height: 623 } });
-  await page.locator(".read-picture svg").first().waitFor();
+  await page.locator(".beside-picture svg").first().waitFor();
   await select(page, "in case");
   await page.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Note" }).click();
   await page.getByRole("textbox", { name: "Note on this passage" }).fill("Who holds the lock meanwhile?");
   await page.getByRole("button", { name: "Done", exact: true }).click();
   await editor.settled();
-  const line = page.getByRole("list", { name: "My notes on this page" }).getByRole("button");
-  expect(await line.allTextContents()).toEqual(["Who holds the lock meanwhile?"]);
-  expect(await page.locator(".read-picture").isVisible()).toBe(true);
+  const line = page.locator(".inline-notes .note-body");
+  expect(await line.allInnerTexts()).toEqual(["Who holds the lock meanwhile?"]);
+  expect(await page.locator(".beside-picture").isVisible()).toBe(true);
   await takePicture(page, "pinned-note");
   await line.click();
   await page.locator(".notes-slot:focus-within").waitFor();

@@ -7,7 +7,7 @@ import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
 import { home } from "../../stand-in/window";
 import { themes } from "../findings";
-import { useTool } from "../paper-parts";
+import { besideText, showNoteList } from "../paper-parts";
 import { clickWord, dragOver, mark, notesInFiles, openWords, startWithWords } from "./marked-words";
 
 const height = 900;
@@ -64,17 +64,16 @@ test.each(["paper", "guide"] as const)(
   },
 );
 
-test("notes on a passage and on a section are saved when the reader moves on, and not before", async () => {
+test("notes on a passage are saved when the reader moves on, and not before", async () => {
   const editor = await startWithWords();
   const window = await openWords(editor, "paper");
-  const fields = { "a passage": ".note-editor > textarea", "a section": ".read-own textarea" };
+  const fields = { "a passage": ".note-editor > textarea" };
   const saved = async (): Promise<string> => {
     await editor.settled();
     return notesInFiles(editor)
       .map(({ body }) => body)
       .join();
   };
-  await useTool(window.page, "Show the reading plan");
   await mark(window.page, { first: 0, last: 1 }, "Note");
 
   await step("a drag over the paper, to copy a phrase, leaves the note open", async () => {
@@ -115,11 +114,11 @@ test("notes on a passage and on a section are saved when the reader moves on, an
     expect(await page.locator("#guide .note").count()).toBe(0);
   });
 
-  const list = window.page.getByRole("tabpanel", { name: "Notes" });
+  const list = besideText(window.page);
   const file = (): string => editor.disk.textsUnder(home)["pdfs/A Spelling Alphabet.md"] ?? "";
   await step("the summary completes a link, and is saved above the notes", async () => {
     const { page } = window;
-    await page.getByRole("tab", { name: "Notes" }).or(page.getByTitle("My summary and notes")).click();
+    await showNoteList(page);
     await list.getByRole("textbox", { name: "Summary" }).pressSequentially("Unlike [[a test");
     await list.getByRole("option", { name: /^A test of time/ }).waitFor();
     await page.keyboard.press("Enter");

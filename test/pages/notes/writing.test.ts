@@ -7,17 +7,14 @@ import { column } from "../../papers/ledger";
 import { makePdf } from "../../papers/make-pdf";
 import { paperWithScripts } from "../../papers/scripts";
 import { home } from "../../stand-in/window";
-import { highlighted, line, select, textIsRead } from "../paper-parts";
+import { highlighted, line, select, showNoteList, textIsRead } from "../paper-parts";
 import { openPdf } from "../session-page";
 
 test("a note on a formula is written with the list of notes open", async () => {
   const pdf = paperWithScripts("it takes O(n^{14}) steps or 2^{|C|} tries");
   const { page, editor, window } = await openPdf(pdf, { viewport: { width: 1090, height: 820 } });
   await textIsRead(page);
-  await page
-    .getByRole("button", { name: "Notes", exact: true })
-    .or(page.getByRole("tab", { name: "Notes" }))
-    .click();
+  await showNoteList(page);
   await select(page, "Hence it takes", "tries here.");
   await page.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Note" }).click();
   const field = page.getByPlaceholder("Your note…");

@@ -1,14 +1,13 @@
 // How "The paper" shares a window between the paper and a simulation, and how a reader finds a rule's switch.
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { raft } from "../../../src/labs/index";
-import { eventually, options, setSpeed } from "../../e2e/panels";
+import { eventually, followText, setSpeed, simulationBeside, takeControls } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { column } from "../../papers/ledger";
 import { makePdf } from "../../papers/make-pdf";
 import { findings } from "../findings";
-import { isInView, line, painted, printed, textIsRead, useTool } from "../paper-parts";
+import { besideText, closeBeside, isInView, line, painted, printed, textIsRead, useTool } from "../paper-parts";
 import { openReadIt, sessionFrom, stating } from "../session-page";
 
 const session = (section: string) =>
@@ -47,9 +46,6 @@ function openWithRule(pdf = oneColumn) {
   return openReadIt(session("§1 Voting"), pdf, stating({ title: "Locks", rules }));
 }
 
-/** The simulation has its own title for a rule, which need not be the paper's. */
-const titleOf = (rule: string): string => raft.presenter.rule(rule);
-
 const boxOf = async (element: Locator) => (await element.boundingBox()) ?? expect.fail();
 
 /** Whether an element is on screen, with nothing in front of it. */
@@ -81,114 +77,82 @@ test("a rule is found, crossed out and replaced by another", async () => {
     await eventually(() => painted(page, "rule-pointed")).toEqual([]);
     await page.keyboard.press("Space");
     await label.waitFor({ state: "detached" });
-    await page.getByRole("button", { name: "Close the simulation" }).click();
+    await closeBeside(page);
     await toggle.hover();
     await label.waitFor();
   });
-  await step("a zoom level ends with the simulation's layout", async () => {
+  await step("a proposal opens as the reader's run, which leads back to the crossed-out rule", async () => {
     await chooseRule(page);
     await page.keyboard.press("Space");
-    const title = page.getByRole("button", { name: `Run: Without “${titleOf("upToDate")}”` });
-    await title.waitFor();
-    await useTool(page, "Zoom in");
-    await page.getByRole("button", { name: "Close the simulation" }).click();
-    await eventually(() => page.locator(".sheets").evaluate((all) => all.scrollWidth - all.clientWidth)).toBe(0);
-  });
-  await step("a proposal leaves the run's options as they were", async () => {
-    await page.setViewportSize({ width: 1392, height: 810 });
-    await chooseRule(page);
-    await page.keyboard.press("Space");
-    await page.getByRole("slider").press("End");
-    const optionsNow = async () => (await options(page)).getByRole("button").allTextContents();
-    const usual = await optionsNow();
-    await page.keyboard.press("Escape");
     await page.getByRole("button", { name: "Would this work?" }).click();
-    expect(await optionsNow()).toEqual(usual);
-    await page.keyboard.press("Escape");
-    await page.getByRole("button", { name: "Back to the run" }).click();
-  });
-  await step("the title leads to the rules, and Escape closes them and leaves the simulation open", async () => {
-    await page.getByRole("button", { name: /^Run: Without/ }).click();
-    const picture = () => page.locator(".player > .pictures").evaluate((one) => one.clientHeight);
-    const height = await picture();
-    await page.getByRole("menuitem", { name: "Rules" }).click();
-    await page.locator(".side-panel:focus").waitFor();
-    expect(await picture()).toBe(height);
-    await page.keyboard.press("Escape");
-    await page.locator(".side-panel").waitFor({ state: "detached" });
-    await page.locator(".player:focus").waitFor();
+    await simulationBeside(page).getByRole("button", { name: "It breaks" }).waitFor();
+    await followText(page);
+    await besideText(page).getByRole("button", { name: "Put the rule back" }).waitFor();
   });
   await step(
     "a second switch says that the first is back on, and a running turn offers the timeout that it needs first",
     async () => {
-      const player = page.locator(".beside-player");
-      const clock = page.locator(".clock-label");
+      const player = simulationBeside(page);
       await useTool(page, "Rules…");
       await page.getByRole("menuitem", { name: "One vote per term" }).click();
       await page.getByText("“Election restriction” is back on.").waitFor();
-      await player.getByRole("button", { name: `Run: Without “${titleOf("oneVote")}”` }).waitFor();
-      await player.getByRole("slider").press("End");
-      await player.getByRole("button", { name: "Your turn" }).click();
-      await clock.getByText("Your move").waitFor();
+      await besideText(page).getByRole("heading", { name: "One vote per term" }).waitFor();
+      await besideText(page).getByRole("slider").press("End");
+      await page.locator(".stage-headline.failure").waitFor();
+      await takeControls(page);
+      await player.locator(".player.turn").waitFor();
       await setSpeed(page, 0.1);
       await player.getByRole("button", { name: "Play", exact: true }).click();
       await player.getByRole("button", { name: /^Node S2/ }).press("Shift+Enter");
-      expect(await clock.textContent()).toBe("Running");
+      expect(await player.getByRole("button", { name: "Pause" }).count()).toBe(1);
       expect(await page.getByRole("menuitem").first().textContent()).toContain("stand for election");
       await page.keyboard.press("Escape");
       await player.getByRole("button", { name: "Pause" }).click();
-      await clock.getByText("Paused").waitFor();
+      await player.getByRole("button", { name: "Play", exact: true }).waitFor();
     },
   );
 });
 
 test("a crossed-out rule leads to a turn", async () => {
   const { page, window } = await openWithRule();
-  await step(
-    "the picture keeps its room in a story, a turn and beside a note, with the struck sentence in view",
-    async () => {
-      const player = page.locator(".beside-player");
-      const picture = () => boxOf(player.locator(".stage-pane"));
-      await chooseRule(page);
-      await page.keyboard.press("Space");
-      await player.locator(".timeline-mark.at-violation").waitFor();
-      await player.getByRole("slider").press("End");
-      // A page too narrow for both side by side, and then those of windows of 1000×700 and 1440×900.
-      const sizes = [
-        [720, 582, 190],
-        [944, 582, 280],
-        [1384, 780, 400],
-      ] as const;
-      const expectRoom = async (): Promise<void> => {
-        for (const [width, height, least] of sizes) {
-          await page.setViewportSize({ width, height });
-          await eventually(async () => (await picture()).height).toBeGreaterThanOrEqual(least);
-          const parts = [page.getByRole("switch"), line(page, lastLine), player.locator(".controls button").last()];
-          await eventually(() => Promise.all(parts.map(isUncovered)), `${width} px`).toEqual([true, true, true]);
-        }
-      };
-      await expectRoom();
-      const inStory = await picture();
-      await player.locator(".your-turn").click();
-      await player.locator(".player.turn").waitFor();
-      await expectRoom();
-      // A turn adds a line about its gestures above the picture. The other three edges stay.
-      const inTurn = await picture();
-      expect([inTurn.x, inTurn.width]).toEqual([inStory.x, inStory.width]);
-      expect(inTurn.y + inTurn.height).toBeCloseTo(inStory.y + inStory.height);
-      await page.getByRole("textbox", { name: "My notes on" }).click();
-      await page.keyboard.type("Is a majority needed?");
-      expect(await page.getByRole("textbox", { name: "My notes on" }).inputValue()).toBe("Is a majority needed?");
-      expect(await picture()).toEqual(inTurn);
-      expect(await findings(page, "a turn beside the paper")).toEqual([]);
-    },
-  );
+  await step("the picture keeps its room in a pair and in a turn, with the struck sentence in view", async () => {
+    const pane = besideText(page).or(simulationBeside(page));
+    const picture = () => boxOf(pane.locator(".stage-picture, .stage-pane"));
+    await chooseRule(page);
+    await page.keyboard.press("Space");
+    await pane.getByRole("slider").press("End");
+    await page.locator(".stage-headline.failure").waitFor();
+    // The narrowest page with two columns, and then those of windows of 1000×700 and 1440×900.
+    const sizes = [
+      [720, 582, 190],
+      [944, 582, 280],
+      [1384, 780, 400],
+    ] as const;
+    const expectRoom = async (): Promise<void> => {
+      for (const [width, height, least] of sizes) {
+        await page.setViewportSize({ width, height });
+        await eventually(async () => (await picture()).height).toBeGreaterThanOrEqual(least);
+        const parts = [
+          page.locator(".rule-switch"),
+          line(page, lastLine),
+          pane.locator(":is(.controls, .stage-controls) button:visible").last(),
+        ];
+        await eventually(() => Promise.all(parts.map(isUncovered)), `${width} px`).toEqual([true, true, true]);
+      }
+    };
+    await expectRoom();
+    await takeControls(page);
+    await pane.locator(".player.turn").waitFor();
+    await expectRoom();
+    expect(await findings(page, "a turn beside the paper")).toEqual([]);
+  });
   await step("the simulation, its crossed-out rule and the reader's turn outlast a reload", async () => {
     await page.getByRole("button", { name: /^Node S3/ }).press("Shift+Enter");
     await page.getByRole("menuitem", { name: "Crash S3" }).click();
     await eventually(async () => JSON.stringify(await window.tabs[0]?.savedState())).toContain('"moves":[[');
     await window.reload();
-    await window.page.getByRole("button", { name: `Run: Your turn, without “${titleOf("upToDate")}”` }).waitFor();
+    await window.page.getByRole("button", { name: /^Node S3, down/ }).waitFor();
+    await window.page.locator(".rule-switch[aria-checked=false]").waitFor();
     expect(await window.page.getByRole("button", { name: "Undo" }).getAttribute("aria-disabled")).toBe("false");
   });
 });
@@ -211,21 +175,21 @@ test("a sentence is always underlined, and its switch is beside its own column, 
   expect(own.x).toBeGreaterThanOrEqual(text.x + text.width - 1);
 });
 
-test("on the pages before the plan, neither the margin nor the forward button speaks of a section", async () => {
+test("on the pages before the plan, neither the pane nor the forward button speaks of a section", async () => {
   const { page } = await openReadIt(session("§3 Many Locks"), printed, { reading: "island" });
-  const margin = page.getByRole("complementary", { name: "Margin" });
+  const pane = besideText(page);
   const forward = page.locator(".path-forward");
   await textIsRead(page);
   await forward.getByText("Start reading").waitFor();
-  expect(await margin.textContent()).not.toContain("§");
+  expect(await pane.textContent()).not.toContain("§");
   await forward.click();
   await forward.getByText("Done with §3").waitFor();
   await eventually(() => isInView(line(page, "3 Many Locks"))).toBe(true);
-  await margin.getByText("§3 · Read").waitFor();
+  await pane.getByText("Guide to §3").waitFor();
 });
 
 test("a simulation closes the sidebar only if it needs the room, and the window can have one", async () => {
-  const { page, sent } = await openWithRule();
+  const { page, sent, call } = await openWithRule();
   for (const [width, outerWidth, requests] of [
     [1872, 2220, 0],
     [1092, 1440, 0],
@@ -234,10 +198,9 @@ test("a simulation closes the sidebar only if it needs the room, and the window 
   ] as const) {
     await page.setViewportSize({ width, height: 812 });
     await page.evaluate((size) => void Object.assign(window, size), { outerWidth });
-    await page.getByRole("switch").press("Space");
-    await page.locator(".beside-player").getByRole("slider").waitFor();
-    await page.getByRole("button", { name: "Close the simulation" }).click();
-    await page.getByRole("textbox", { name: "My notes on" }).click();
+    await call("playBeside", { lab: "raft" });
+    await simulationBeside(page).locator(".player").waitFor();
+    await followText(page);
     expect(sent("makeRoom")).toHaveLength(requests);
   }
 });

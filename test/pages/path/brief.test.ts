@@ -8,13 +8,13 @@ import type { PathProgress } from "../../../src/reading/path/progress";
 import { withBrokenRule } from "../../../src/webview/path/brief/broken-rules";
 import { withGuess } from "../../../src/webview/path/proposals/guesses";
 import { readLink } from "../../../src/wire/link-text";
-import { eventually } from "../../e2e/panels";
+import { eventually, followText, takeControls } from "../../e2e/panels";
 import { complaints, runAxe } from "../../editor/axe";
 import { takePicture } from "../../editor/picture";
 import { ledger } from "../../papers/ledger";
 import { wear } from "../../player/colours";
 import { sourceWith, storySource } from "../../unit/reading/scenes/scene-sources";
-import { select, textIsRead } from "../paper-parts";
+import { besideText, select, textIsRead } from "../paper-parts";
 import {
   openPdf,
   openSession,
@@ -89,7 +89,7 @@ test("the brief lists, replays and exports what the reader broke and guessed wro
   await entries.nth(1).getByRole("button", { name: "Replay" }).click();
   await player.getByRole("slider").press("End");
   await takePicture(page, "brief-replay");
-  await player.getByRole("button", { name: "Close the simulation" }).click();
+  await page.keyboard.press("Escape");
   await entries.nth(1).locator("button:focus").waitFor();
   await wear(page, "Light Modern");
   await entries.nth(3).getByRole("button", { name: "See why" }).click();
@@ -111,8 +111,9 @@ test("the brief shows the run that the reader made by hand, in place of the one 
   const entry = page.locator(".brief-mishap");
   const player = page.getByRole("region", { name: "Simulation" });
   await entry.getByRole("button", { name: "Replay" }).click();
-  await player.getByRole("slider").press("End");
-  await player.getByRole("button", { name: "Your turn" }).click();
+  await besideText(page).getByRole("slider").press("End");
+  await page.locator(".stage-headline.failure").waitFor();
+  await takeControls(page);
   await player.locator(".outcome").waitFor();
   expect(await player.locator(".turn-suggestion").count(), "a hint that nobody asked for").toBe(0);
   await followHints(player);
@@ -121,7 +122,8 @@ test("the brief shows the run that the reader made by hand, in place of the one 
   );
   expect(complaints(await runAxe(page, { within: ".player" }))).toEqual([]);
   await entry.getByText("I did it by hand.").waitFor();
-  await player.getByRole("button", { name: "Close the simulation" }).click();
+  await followText(page);
+  await page.getByRole("button", { name: "Put the rule back" }).click();
   await page.locator(".brief-picture svg").first().waitFor();
   await takePicture(page, "brief-by-hand");
   const failure = (await entry.locator("p").last().textContent())!.replace(/ I did it.*/, "");

@@ -2,13 +2,15 @@
 // is shared, so three unlike protocols stand for all, or those that `LABS` names.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { followText, simulationBeside, takeControls } from "../../e2e/panels";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { labs } from "../../../src/labs/index";
 import { statedRules } from "../../../src/labs/descriptions";
 import { wear } from "../../player/colours";
 import { selectedIds } from "../../stages/selected-labs";
-import { printed, textIsRead, useTool, playInMargin } from "../paper-parts";
+import { besideText, playBeside, printed, textIsRead, useTool } from "../paper-parts";
 import { openReadIt, sessionFrom, stating } from "../session-page";
+import { openingScenario } from "../../../src/lab-kit/story/poster";
 
 /** The pages that the editor gives in windows of 1440×900 and 1000×700. */
 const sizes = [
@@ -38,7 +40,7 @@ function sampleRule({ id, rules, proposals }: Lab) {
 async function survey() {
   for (const _ of [1, 2, 3]) await new Promise(requestAnimationFrame);
   const all = (selector: string): HTMLElement[] =>
-    [...document.querySelectorAll<HTMLElement>(`.path.open :is(${selector})`)].filter(
+    [...document.querySelectorAll<HTMLElement>(`:is(.beside, .simulation-beside) :is(${selector})`)].filter(
       (one) => one.checkVisibility({ visibilityProperty: true }) && !one.closest(".sheets, .visually-hidden"),
     );
   const nameOf = (one: Element): string => (one.ariaLabel ?? one.textContent).slice(0, 60);
@@ -54,11 +56,13 @@ async function survey() {
     return parseFloat(getComputedStyle(one).fontSize) * Number(scale ?? 1);
   };
   const texts = all("*").filter((one) => [...one.childNodes].some((child) => child.nodeValue?.trim()));
-  const overflowing = all(".words, .turn-sentence, .run-title span, .paper-title span, .controls, .read-note").filter(
+  const overflowing = all(".words, .turn-sentence, .run-title span, .controls, .beside, .simulation-body").filter(
     (one) => one.scrollHeight > one.clientHeight + 2 || one.scrollWidth > one.clientWidth + 2,
   );
-  const { x, y, width, height } = document.querySelector(".player > .pictures")!.getBoundingClientRect();
-  const clipped = all(".stage text, .player .stage-picture text").filter((one) => {
+  const { x, y, width, height } = document
+    .querySelector(".player > .pictures, .beside .stage-picture")!
+    .getBoundingClientRect();
+  const clipped = all(".stage text, .stage-picture text").filter((one) => {
     const { left, right, bottom } = one.getBoundingClientRect();
     return /\S…$/.test(one.textContent) || left < x - 2 || right > x + width + 2 || bottom > y + height + 2;
   });
@@ -76,15 +80,19 @@ async function survey() {
 
 /** Returns a check of the screen at both sizes, which resizes the page only once. */
 function checker(page: Page) {
-  const pictures = new Map<number, string>();
+  const pictures = new Map<string, string>();
   return async ({ id }: Lab, job: string): Promise<void> => {
     for (const size of page.viewportSize()?.width === sizes[0].width ? sizes : sizes.toReversed()) {
       await page.setViewportSize(size);
       const seen = await page.evaluate(survey);
       const where = `${id}, ${job}, ${size.width} px`;
-      if (!pictures.has(size.width)) pictures.set(size.width, seen.picture);
+      const isPlayer = await simulationBeside(page).isVisible();
+      const frame = `${isPlayer} ${size.width}`;
+      if (!pictures.has(frame)) pictures.set(frame, seen.picture);
       expect.soft(seen.controls, `${where}: controls`).toBeLessThanOrEqual(20);
-      expect.soft(seen, where).toMatchObject({ primary: 1, small: [], cut: [], picture: pictures.get(size.width) });
+      expect.soft(seen, where).toMatchObject({ small: [], cut: [] });
+      expect.soft(seen.primary, where).toBeLessThanOrEqual(1);
+      if (isPlayer) expect.soft(seen.picture, where).toBe(pictures.get(frame));
     }
   };
 }
@@ -105,29 +113,33 @@ test("a guide's protocol stays calm while it is watched, crossed out, played and
   await textIsRead(page);
   // Drawing the pages again at every change of size would take most of the time.
   await page.locator(".sheets").evaluate(({ style }) => style.setProperty("display", "none"));
-  const player = page.locator(".beside-player");
+  const player = besideText(page).or(simulationBeside(page));
   const check = checker(page);
   const press = (name: string) => player.getByRole("button", { name, exact: true }).press("Enter");
   for (const lab of guided) {
-    await playInMargin(page, { lab: lab.id });
-    await player.getByRole("group", { name: lab.title, exact: true }).getByRole("slider").press("End");
+    await playBeside(page, { lab: lab.id, scenario: openingScenario(lab)!.id });
+    await player.getByText(openingScenario(lab)!.title).first().waitFor();
+    await player.getByRole("slider").press("End");
     await check(lab, "watching");
     const rule = rules.find((one) => one.lab === lab.id);
     if (!rule) continue;
     await useTool(page, "Rules…");
     await page.getByRole("menuitem", { name: new RegExp(`^${lab.id}: `) }).press("Enter");
-    await player.getByRole("button", { name: /^Run: Without/ }).waitFor();
+    await player.getByRole("button", { name: "Put the rule back" }).waitFor();
     await player.getByRole("slider").press("End");
     await check(lab, "crossed out");
     const hasProposal = lab.proposals.some(({ changes }) => changes === rule.id);
     if (hasProposal) {
       await press("Would this work?");
+      await player.getByRole("button", { name: "It works" }).waitFor();
       await check(lab, "question");
       await press("It works");
       await check(lab, "answer");
-      await press("Back to the run");
+      await followText(page);
     }
-    await press("Your turn");
+    await takeControls(page);
+    await player.locator(".player.turn").waitFor();
     await check(lab, "turn");
+    await followText(page);
   }
 });

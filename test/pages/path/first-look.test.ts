@@ -9,7 +9,7 @@ import { makePdf } from "../../papers/make-pdf";
 import { slipway, slipwayAbstract } from "../../papers/slipway";
 import { draftSessionSource } from "../../../src/reading/papers/paper-session";
 import { uriOf } from "../../stand-in/window";
-import { goToPage, line, sheet, shownPage, textIsRead, useTool } from "../paper-parts";
+import { goToPage, line, openContents, sheet, shownPage, textIsRead, useTool } from "../paper-parts";
 import { openPdf, openReadIt, pdfPath, sessionFrom } from "../session-page";
 
 const session = sessionFrom(
@@ -17,7 +17,7 @@ const session = sessionFrom(
 );
 const button = (page: Page, name: string) => page.getByRole("button", { name, exact: true });
 
-const about = (page: Page) => page.getByRole("tab", { name: "About" }).click();
+const about = (page: Page) => openContents(page, "About");
 
 test("a paper without a guide shows its own words, or says why it has none", async () => {
   const { page, sent, editor, window, entry } = await openReadIt(session, slipway(), {

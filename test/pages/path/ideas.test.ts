@@ -9,7 +9,7 @@ import { eventually } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { relayPdf } from "../../papers/relay";
-import { select } from "../paper-parts";
+import { besideText, closeBeside, openContents, select } from "../paper-parts";
 import { openReadIt, sessionFrom, type SessionOptions, shippedSessions } from "../session-page";
 
 const unguided = sessionFrom(draftSessionSource({ id: "own", number: 1, reading: "relay", title: "Relay", labs: [] }));
@@ -70,9 +70,9 @@ test("the outline lists what the paper relies on, and a card recalls the reader'
       await paperProgress.change(raft, progressChanges(pathNotStarted, { isOpen: false, done }));
     },
   });
-  await page.getByRole("tab", { name: "About" }).click();
+  await openContents(page, "About");
   await page.locator(".first-look").getByRole("button", { name: "Raft", exact: true }).waitFor();
-  await page.getByRole("tab", { name: "Ideas" }).click();
+  await openContents(page, "Ideas");
   const titles = (name: string) => page.getByRole("list", { name }).locator("button > :first-child").allTextContents();
   expect(await titles("Before you start")).toEqual(["Raft", "Leases", "Two-phase commit"]);
   expect(await titles("Also mentioned")).toEqual(["Column stores"]);
@@ -82,6 +82,7 @@ test("the outline lists what the paper relies on, and a card recalls the reader'
   await card.locator(".idea-poster > svg").waitFor();
   expect(await runAxe(page.mainFrame())).toEqual([]);
   await page.keyboard.press("Escape");
+  await openContents(page, "Ideas");
   await button(page, /^Column stores/).click();
   await page.getByRole("dialog", { name: "Column stores" }).waitFor();
   await eventually(() => highlighted(page, "idea-open")).toEqual(["column store"]);
@@ -101,10 +102,10 @@ test("an idea waits for a click, plays its clip, and is dropped once the reader 
   expect(sent("knowIdea")).toEqual([true, false].map((isKnown) => ({ id: "lease", isKnown })));
   await clickUnderline(page, 0);
   await button(page, /^Watch, \d+ s$/).click();
-  await page.locator(".beside-player .player").waitFor();
+  await besideText(page).getByRole("slider").waitFor();
   await page.getByText("This shows the general idea").waitFor();
-  await button(page, "Close the simulation").click();
-  await page.getByRole("tab", { name: "Cited" }).click();
+  await closeBeside(page);
+  await openContents(page, "Cited");
   expect(await page.locator(".read-cited li:has(.read-guided)").allTextContents()).toEqual([
     expect.stringMatching(/^In search of/),
   ]);
@@ -119,7 +120,7 @@ test("in a guided paper, ideas are only underlined, and open when clicked", asyn
     await page.locator(".section-extent").first().waitFor();
   });
   release();
-  await page.getByRole("complementary", { name: "Margin" }).getByText("Watch the seal.").waitFor();
+  await besideText(page).getByText("Watch the seal.").waitFor();
   await eventually(() => highlighted(page, "idea")).toEqual(expect.arrayContaining(["Raft", "lease"]));
   expect(await page.locator(".idea").count()).toBe(0);
   await editor.settled();

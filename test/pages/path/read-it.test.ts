@@ -1,14 +1,26 @@
 // "Paper": with and without a guide, and without the paper's PDF.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
+import { eventually, followText, showYourRun, simulationBeside, takeControls } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { island } from "../../papers/island";
 import { makePdf } from "../../papers/make-pdf";
 import { journal, setPaper } from "../../papers/set-paper";
 import { ledger } from "../../papers/ledger";
-import { highlighted, painted, line, printed, select, sheet, textIsRead, useTool, playInMargin } from "../paper-parts";
+import {
+  besideText,
+  highlighted,
+  line,
+  openContents,
+  painted,
+  playBeside,
+  printed,
+  select,
+  sheet,
+  textIsRead,
+  useTool,
+} from "../paper-parts";
 import { openReadIt, pdfPath, sessionFrom, stating } from "../session-page";
 import { world } from "../../stand-in/vscode";
 import { uriOf } from "../../stand-in/window";
@@ -54,8 +66,7 @@ const guided = session(`    plan:
         text: Now there are many.
       - skip: "§ Related Work"`);
 
-const row = (page: Page, name: string) =>
-  page.getByRole("navigation", { name: "Outline" }).getByRole("button", { name });
+const goTo = async (page: Page, name: string) => (await openContents(page)).getByRole("button", { name }).click();
 const forward = (page: Page, name: string) => page.locator(".path-bar").getByRole("button", { name });
 const topOf = async (page: Page, text: string): Promise<number> => (await line(page, text).boundingBox())?.y ?? NaN;
 
@@ -79,23 +90,21 @@ async function hoverFirstWord(page: Page): Promise<readonly string[]> {
 
 test("the note follows the section, a figure plays beside one column, and highlights survive leaving", async () => {
   const { page, call, window, entry } = await openReadIt(guided, printed);
-  const margin = page.getByRole("complementary", { name: "Margin" });
+  const pane = besideText(page);
   await page.locator(".section-extent").first().waitFor();
-  await page.locator(".page.shifted").first().waitFor();
+  await page.locator(".slices").first().waitFor();
   await eventually(() => hoverFirstWord(page)).toEqual(["Today: message"]);
 
-  await step("finishing a section opens the next one's run, paused, if a simulation is open", async () => {
-    await playInMargin(page, { lab: "raft", scenario: "split-vote" });
-    await page.getByRole("button", { name: "Run: A split vote" }).waitFor();
+  await step("finishing a section replaces a link's run with the next section's picture", async () => {
+    await playBeside(page, { lab: "raft", scenario: "split-vote" });
+    await pane.getByText("A split vote").first().waitFor();
     await forward(page, "Done with §1").click();
-    await page.getByRole("button", { name: "Run: One president passes a decree" }).waitFor();
-    await page.getByRole("button", { name: "Play", exact: true }).waitFor();
-    await page.getByRole("button", { name: "Close the simulation" }).click();
+    await pane.getByText("One president passes a decree").waitFor();
   });
-  await margin.getByText("A lease is a lock that expires.").waitFor();
+  await pane.getByText("A lease is a lock that expires.").waitFor();
   await eventually(() => topOf(page, "2.1 Leases")).toBeLessThan(120);
   await step("a remark appears when its sentence does, which is marked, unless this edition lacks it", async () => {
-    const remarks = () => margin.locator("[data-beside]").evaluateAll((all) => all.map(({ className }) => className));
+    const remarks = () => pane.locator("[data-beside]").evaluateAll((all) => all.map(({ className }) => className));
     expect(await remarks()).toEqual(["visually-hidden", ""]);
     await page.locator(".sheets").evaluate((sheets) => sheets.scrollBy(0, 450));
     await eventually(remarks).toEqual(["read-remark", ""]);
@@ -103,28 +112,29 @@ test("the note follows the section, a figure plays beside one column, and highli
     await page.locator(".sheets").evaluate((sheets) => sheets.scrollBy(0, -450));
     await eventually(remarks).toEqual(["visually-hidden", ""]);
   });
-  await margin.getByRole("button", { name: "More from the guide" }).click();
+  await pane.getByRole("button", { name: "More from the guide" }).click();
   await page.getByRole("menuitem", { name: "More on this section" }).click();
-  await margin.getByText("may have drowned").waitFor();
-  await margin.getByRole("button", { name: "Close", exact: true }).click();
-  await margin.getByRole("button", { name: "Open in the simulator" }).click();
-  await margin.getByRole("button", { name: "Pause" }).waitFor();
+  await pane.getByText("may have drowned").waitFor();
+  await pane.getByRole("button", { name: "Close", exact: true }).click();
+  await takeControls(page);
+  await simulationBeside(page).locator(".player.turn").waitFor();
   await sheet(page, 1).locator(".slices").waitFor();
-  await margin.getByRole("button", { name: "Close the simulation" }).click();
+  await followText(page);
 
   await select(page, "2.1 Leases");
   await call("compose", { kind: "question" });
   await page.keyboard.type("Whose clock?");
   await page.keyboard.press("Control+Enter");
-  await step("beside a picture, a finished note folds into a pin", async () => {
-    await page.locator(".note-pin[title*='Whose clock?']").waitFor();
-    await page.locator(".sheets:focus").waitFor();
+  await step("beside a picture, a finished note stays in the text", async () => {
+    await page.locator(".inline-notes .note").getByText("Whose clock?").waitFor();
+    await (await openContents(page)).getByRole("button", { name: "2.1 Leases 1 note" }).waitFor();
+    await page.keyboard.press("Escape");
   });
   await step("W gives the paper the whole width, and gives it back", async () => {
+    await page.locator(".sheets").press("w");
+    await pane.waitFor({ state: "detached" });
     await page.keyboard.press("w");
-    await page.locator(".read-paper.stacked").waitFor();
-    await page.keyboard.press("w");
-    await margin.getByRole("region", { name: "Picture" }).waitFor();
+    await pane.locator("svg.scene").waitFor();
   });
   expect(await runAxe(page.mainFrame())).toEqual([]);
   await openRow(page, "question 1");
@@ -132,12 +142,12 @@ test("the note follows the section, a figure plays beside one column, and highli
   await eventually(() => highlighted(page, "question")).toEqual(["2.1 Leases"]);
   await eventually(() => topOf(page, "2.1 Leases")).toBeLessThan(120);
 
-  await row(page, "Related Work").click();
-  await margin.getByText("Related Work · Skip").waitFor();
+  await goTo(page, "Related Work");
+  await pane.getByText("Related Work Skip").waitFor();
   await page.locator(".sheets").evaluate((sheets) => sheets.scrollTo(0, 0));
-  await margin.getByText("Start here.").waitFor();
-  await row(page, "Tides").click();
-  await margin.getByText("This copy has no section that matches").waitFor();
+  await pane.getByText("Start here.").waitFor();
+  await goTo(page, "Tides");
+  await pane.getByText("This copy has no section that matches").waitFor();
   expect(await page.locator(".section-extent").count()).toBe(0);
   expect(window.services.paperProgress.pathIn(entry).done).toEqual(["read:island/1"]);
 });
@@ -151,7 +161,7 @@ test("a rule's failure leads on to the proposals that would change the rule, wit
     phrase: "an entry of its own",
   };
   const { page } = await openReadIt(guided, ledger(), stating({ title: "Ledger", rules: [rule] }));
-  const player = page.locator(".beside-player");
+  const player = besideText(page).or(simulationBeside(page));
   await page.getByRole("switch", { name: "Rule: Election restriction" }).click();
   await player.getByRole("slider").press("End");
   await player.getByRole("button", { name: "Would this work?" }).click();
@@ -161,48 +171,44 @@ test("a rule's failure leads on to the proposals that would change the rule, wit
   await player.getByRole("slider").press("End");
   expect(await runAxe(page.mainFrame())).toEqual([]);
   await openSection(page, "2.1");
-  await player.getByRole("button", { name: /^Run: Without “/ }).waitFor();
+  await page.getByRole("button", { name: /^Show “/ }).waitFor();
 });
 
 test("a rule's switch strikes its sentence through and plays the failure, and a step lights the rule it applies", async () => {
   const rule = { lab: "raft", id: "oneVote", title: "One vote per term", statement: "", phrase: "an entry of its own" };
   const { page } = await openReadIt(guided, ledger(), stating({ title: "Ledger", rules: [rule] }));
   const toggle = page.getByRole("switch", { name: "Rule: One vote per term" });
-  const player = page.locator(".beside-player");
+  const player = besideText(page);
   const sentence = [
     "A correction is an entry of its own, and it always identifies",
     "the entry that it corrects and the keeper who was mistaken.",
   ];
   await toggle.press("Space");
   await eventually(() => painted(page, "rule-off")).toEqual(sentence);
-  await player.getByText("Without “One vote per term”").first().waitFor();
+  await player.getByRole("heading", { name: "One vote per term" }).waitFor();
   await player.getByRole("slider").waitFor();
   expect(await toggle.isChecked()).toBe(false);
   await page.keyboard.press("Space");
   await eventually(() => painted(page, "rule-off")).toEqual([]);
-  await playInMargin(page, { lab: "raft", scenario: "split-vote" });
+  await playBeside(page, { lab: "raft", scenario: "split-vote" });
   await player.getByRole("slider").press("End");
-  await player.getByText("Conclusion").first().waitFor();
   await player.getByRole("button", { name: "Replay" }).click();
   await eventually(() => painted(page, "rule-applied")).toEqual(sentence);
-  await player.getByRole("button", { name: "Your turn" }).click();
-  await player.locator(".player.turn").waitFor();
-  expect(await toggle.isVisible()).toBe(true);
+  await takeControls(page);
+  const run = simulationBeside(page);
 
-  // Neither a rule's switch, nor finishing a section, nor closing the player discards the reader's turn.
-  const crashed = player.getByRole("button", { name: /^Node S4, down/ });
-  await player.getByRole("button", { name: /^Node S4/ }).press("Shift+Enter");
+  // Neither a rule's switch nor finishing a section discards the reader's moves.
+  const crashed = run.getByRole("button", { name: /^Node S4, down/ });
+  await run.getByRole("button", { name: /^Node S4/ }).press("Shift+Enter");
   await page.getByRole("menuitem", { name: "Crash S4" }).click();
   await crashed.waitFor();
   await toggle.press("Space");
-  await player.locator(".player.narrated").waitFor();
-  await player.getByRole("button", { name: /^Run: / }).click();
-  await page.getByRole("menuitem", { name: "Back to your turn" }).click();
-  await eventually(() => toggle.isChecked()).toBe(true);
+  await run.getByRole("button", { name: "1 rule off" }).waitFor();
+  await eventually(() => painted(page, "rule-off")).toEqual(sentence);
   await forward(page, "Done with").click();
-  await crashed.waitFor();
-  await player.getByRole("button", { name: "Close the simulation" }).click();
-  await page.getByRole("button", { name: "Back to your turn" }).click();
+  await run.waitFor({ state: "detached" });
+  await eventually(() => toggle.isChecked()).toBe(true);
+  await showYourRun(page);
   await crashed.waitFor();
 });
 
@@ -220,10 +226,10 @@ test("a rule that this edition lacks is marked in the list, and an opposite sent
   ] as const;
   const { page } = await openReadIt(guided, ledger(), stating({ title: "Ledger", rules: [...rules] }));
   const toggle = page.locator(".rule-switch");
-  const player = page.locator(".beside-player");
+  const player = besideText(page);
   await useTool(page, "Rules…");
   await page.getByRole("menuitem", { name: "One vote per term Not found in this edition" }).click();
-  await player.getByText("Without “One vote per term”").first().waitFor();
+  await player.getByRole("heading", { name: "One vote per term" }).waitFor();
   expect(await painted(page, "rule-off")).toEqual([]);
   expect([await toggle.getAttribute("aria-label"), await toggle.isChecked()]).toEqual([
     "Without the rule: Strict quorums",
@@ -234,7 +240,7 @@ test("a rule that this edition lacks is marked in the list, and an opposite sent
   await eventually(() => toggle.isChecked()).toBe(true);
   await eventually(async () => (await painted(page, "rule-applied")).length).toBe(2);
   await toggle.click();
-  await player.getByRole("slider").waitFor();
+  await player.getByRole("heading", { name: /^Guide to/ }).waitFor();
   expect([await toggle.isChecked(), await painted(page, "rule-off")]).toEqual([false, []]);
 });
 
@@ -260,7 +266,7 @@ test("leaving a step saves the open note and closes an empty one, but scrolling 
     intercept: { changeNote: () => (isDiskFull ? Promise.reject(new Error("The disk is full.")) : undefined) },
   });
   await step("the paper opens at the step's section, and stays there after a look at the brief", async () => {
-    await page.locator(".page.shifted").first().waitFor();
+    await page.locator(".slices").first().waitFor();
     await eventually(() => topOf(page, "Many Locks")).toBeLessThan(120);
     await page.locator(".read-paper").getByText("Now there are many.").waitFor();
     for (const name of ["Notes", "Paper"]) await page.locator(".path-track").getByRole("button", { name }).click();
@@ -275,7 +281,7 @@ test("leaving a step saves the open note and closes an empty one, but scrolling 
   await eventually(editors).toBe(0);
 
   await startNote(page, "2.1 Leases", "");
-  await row(page, "Many Locks").click();
+  await goTo(page, "Many Locks");
   await eventually(editors).toBe(0);
 
   await editor.settled();
@@ -300,7 +306,7 @@ test("leaving a step saves the open note and closes an empty one, but scrolling 
   });
 });
 
-test("a paper that the reader lacks has its plan, and once attached has their notes in its margin", async () => {
+test("a paper that the reader lacks has its plan, with their notes on its sections", async () => {
   const { page, editor, window, entry, storedNotes } = await openReadIt(guided, undefined, {
     intercept: { download: () => ({ failure: { said: "This link leads to a web page.", remedy: "browse" } }) },
     files: { "/downloads/island.pdf": printed },
@@ -319,6 +325,13 @@ test("a paper that the reader lacks has its plan, and once attached has their no
   });
   await page.locator(".paper-plan").getByText("A lease is a lock that expires.").waitFor();
   await page.locator(".section-notes").getByText("Who rows?").waitFor({ state: "attached" });
+  const field = page.getByRole("textbox", { name: "My notes on §1" });
+  expect(await field.inputValue()).toBe("Who rows?");
+  await field.fill("Who steers?");
+  await field.press("Control+Enter");
+  await eventually(async () => (await storedNotes()).map(({ body }) => body)).toEqual([
+    "On §1, Introduction:\n\nWho steers?",
+  ]);
   await step("after a failed download, the first button leads to the browser and then to the saved file", async () => {
     const first = page.locator(".read-get .primary");
     for (const label of ["Get the paper", "Open in the browser"]) await first.getByText(label).click();
@@ -338,14 +351,6 @@ test("a paper that the reader lacks has its plan, and once attached has their no
     await textIsRead(page);
     expect(await notice.count()).toBe(0);
   });
-  const field = page.getByRole("textbox", { name: "My notes on" });
-  expect(await field.count()).toBe(1);
-  expect(await field.inputValue()).toBe("Who rows?");
-  await field.clear();
-  await page.keyboard.type("Who steers?");
-  await forward(page, "Done with §1").click();
-  await eventually(async () => (await storedNotes()).map(({ body }) => body)).toEqual([
-    "On §1, Introduction:\n\nWho steers?",
-  ]);
-  await eventually(() => field.inputValue()).toBe("");
+  await page.locator(".to-ready").click();
+  await page.locator(".brief").getByText("Who steers?").waitFor();
 });

@@ -1,7 +1,7 @@
 // A paper with a reading plan: the size of its text, the reading order, the keyboard, notes, and ways in and out.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
+import { eventually, simulationBeside } from "../../e2e/panels";
 import { openOverview, openSection } from "../../e2e/path-bar";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
@@ -10,12 +10,12 @@ import {
   isInView,
   isStream,
   line,
+  openContents,
   printed,
   select,
   sheet,
   shownPage,
   textIsRead,
-  playInMargin,
 } from "../paper-parts";
 import { openPaper, sessionFrom, type SessionOptions } from "../session-page";
 
@@ -92,7 +92,7 @@ async function expectSpaceToRead(page: Page, ready: ".slices" | ".shifted"): Pro
 }
 
 test("a plan is read in a panel of any size, with notes beside it", async () => {
-  const { page, call, editor } = await openGuided({ viewport: { width: 700, height: 600 }, notes: [onGuide] });
+  const { page, call, editor } = await openGuided({ viewport: { width: 780, height: 600 }, notes: [onGuide] });
   const returnTo = async (section: string, width: number, height: number): Promise<void> => {
     await openOverview(page);
     await page.setViewportSize({ width, height });
@@ -103,13 +103,13 @@ test("a plan is read in a panel of any size, with notes beside it", async () => 
   await step("Space reads through a stream", () => expectSpaceToRead(page, ".slices"));
 
   await step("Space reads through whole pages", async () => {
-    await returnTo("1", 1392, 600);
+    await returnTo("1", 2200, 600);
     await expectSpaceToRead(page, ".shifted");
   });
 
   await step("a return to a section in a narrower panel shows the column that holds it", async () => {
     // Reading with Space has left the view inside §2.1, where a return would resume.
-    await returnTo("1", 1392, 812);
+    await returnTo("1", 2200, 812);
     await openSection(page, "2.1");
     await editor.settled();
     await openOverview(page);
@@ -130,27 +130,29 @@ test("a plan is read in a panel of any size, with notes beside it", async () => 
   await step("the text is at least 14 px at any size, and resizing keeps the step", async () => {
     for (const [width, height] of [
       [1160, 812],
-      [672, 353],
+      [900, 353],
       [1392, 812],
     ] as const) {
       await page.setViewportSize({ width, height });
-      await eventually(() => isStream(page)).toBe(width < 1000);
+      await eventually(() => isStream(page)).toBe(true);
       await eventually(() => textSize(page)).toBeGreaterThanOrEqual(14);
       expect((await page.locator(".sheets").boundingBox())?.height).toBeGreaterThan(0.6 * height);
       expect(await forward(page).textContent()).toContain("Done with §2.1");
     }
   });
 
-  await step("a note is level with its passage, and becomes a pin where there is no room", async () => {
+  await step("a note is under its passage, and becomes a pin on whole pages", async () => {
     await returnTo("1", 1392, 1100);
     await select(page, "2.1 Leases");
     await call("compose", { kind: "note" });
     await page.getByRole("textbox", { name: "Note on this passage" }).fill("For how long?");
     for (const key of ["Control+Enter", "Escape"]) await page.keyboard.press(key);
     const { y } = (await line(page, "2.1 Leases").boundingBox()) ?? expect.fail();
-    const card = page.locator("[data-placement=level] .note");
-    await eventually(async () => Math.abs(((await card.boundingBox())?.y ?? NaN) - y)).toBeLessThan(10);
-    await page.setViewportSize({ width: 480, height: 1100 });
+    const card = page.locator(".inline-notes .note");
+    await eventually(async () => (await card.boundingBox())?.y).toBeGreaterThan(y);
+    expect(await isInView(card)).toBe(true);
+    await page.setViewportSize({ width: 2200, height: 1100 });
+    await eventually(() => isStream(page)).toBe(false);
     await call("showPaper", { reading: "island", place: "§2.1" });
     await page.getByRole("button", { name: "Show the note" }).click();
     await page.locator("[data-placement=pinned]:focus-within").getByText("For how long?").waitFor();
@@ -159,7 +161,8 @@ test("a plan is read in a panel of any size, with notes beside it", async () => 
 
   await step("the text is at least 14 px beside a simulation", async () => {
     await returnTo("1", 1392, 812);
-    await playInMargin(page, { lab: "paxos" });
+    await call("playBeside", { lab: "paxos" });
+    await simulationBeside(page).locator(".player").waitFor();
     await eventually(() => isStream(page)).toBe(true);
     expect(await textSize(page)).toBeGreaterThanOrEqual(14);
   });
@@ -185,7 +188,8 @@ test("steps can be taken before the paper's text has been read", async () => {
 
   await step("a section opens with the focus on the pages, and Tab neither scrolls nor changes the step", async () => {
     await page.locator(".sheets:focus").waitFor();
-    await page.getByRole("button", { name: "2.2 Sequencers done" }).waitFor();
+    await (await openContents(page)).getByRole("button", { name: "2.2 Sequencers done" }).waitFor();
+    await page.keyboard.press("Escape");
     const top = await scrollTop(page);
     for (const key of ["Tab", "Tab", "Tab", "Shift+Tab", "Shift+Tab", "Shift+Tab"]) await page.keyboard.press(key);
     await page.locator(".sheets:focus").waitFor();

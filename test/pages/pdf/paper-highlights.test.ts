@@ -6,7 +6,17 @@ import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { ledger } from "../../papers/ledger";
 import { clearNotes } from "../lighthouse";
-import { highlighted, isInView, line, painted, select, useTool } from "../paper-parts";
+import {
+  besideText,
+  closeBeside,
+  highlighted,
+  isInView,
+  line,
+  painted,
+  select,
+  showNoteList,
+  useTool,
+} from "../paper-parts";
 import { openPaper } from "../session-page";
 
 const first = "The keeper lights the lamp at dusk and writes down the hour.";
@@ -80,9 +90,9 @@ test("on a Mac, passages are highlighted, adjusted, coloured and listed", async 
     await editor.settled();
     expect(await storedNotes()).toMatchObject([{ citation: { quotation: "□(x ⇒ ◇y)", around: { printed: first } } }]);
     expect(await highlighted(page)).toEqual([first]);
-    await page.getByRole("tab", { name: "Notes" }).click();
-    await page.getByRole("tabpanel").getByText("□(x ⇒ ◇y)").waitFor();
-    await page.getByRole("tab", { name: "Sections" }).click();
+    await showNoteList(page);
+    await besideText(page).getByText("□(x ⇒ ◇y)").waitFor();
+    await closeBeside(page);
     await clearNotes(editor);
   });
 
@@ -110,8 +120,8 @@ test("on a Mac, passages are highlighted, adjusted, coloured and listed", async 
       await highlight(page, third);
       await highlight(page, first);
       await chooseColour(page, first, "Green");
-      await page.getByRole("tab", { name: "Notes" }).click();
-      const list = page.getByRole("tabpanel", { name: "Notes" });
+      await showNoteList(page);
+      const list = besideText(page);
       const rows = (): Promise<string[]> => list.locator(".note-quote").allTextContents();
       await eventually(rows).toEqual([`“${first}”`, `“${third}”`]);
       expect(await list.getByRole("radio", { checked: true }).first().getAttribute("title")).toBe("Green");
@@ -125,7 +135,7 @@ test("on a Mac, passages are highlighted, adjusted, coloured and listed", async 
       await list.getByRole("searchbox").fill("");
       await list.getByRole("checkbox", { name: "Only yellow" }).click();
       expect(await runAxe(page.mainFrame())).toEqual([]);
-      await page.getByRole("tab", { name: "Sections" }).click();
+      await closeBeside(page);
     },
   );
 

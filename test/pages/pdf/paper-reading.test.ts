@@ -9,7 +9,17 @@ import { step } from "../../editor/step";
 import { column, ledger } from "../../papers/ledger";
 import { makePdf } from "../../papers/make-pdf";
 import { clearNotes } from "../lighthouse";
-import { highlighted, line, select, sheet, shownPage, useTool } from "../paper-parts";
+import {
+  besideText,
+  highlighted,
+  line,
+  openContents,
+  select,
+  sheet,
+  showNoteList,
+  shownPage,
+  useTool,
+} from "../paper-parts";
 import { openPaper, pdfPath } from "../session-page";
 import { replacePdf } from "./replace-pdf";
 
@@ -131,8 +141,8 @@ test("passages and areas are annotated, and exported in the PDF and the brief", 
 
   await step("a note on an area shows its picture in the outline, in the brief and in its export", async () => {
     const picture = { name: "An area of the page" };
-    await page.getByRole("tab", { name: "Notes" }).click();
-    await page.getByRole("tabpanel").getByRole("img", picture).first().waitFor();
+    await showNoteList(page);
+    await besideText(page).getByRole("img", picture).first().waitFor();
     await openPart(page, "Notes");
     await page.locator(".brief-entry").getByRole("img", picture).first().waitFor();
     await page.getByRole("button", { name: "Export…" }).click();
@@ -186,7 +196,7 @@ test("figures, citations and sections are previewed", async () => {
     expect((pages?.x ?? NaN) + (pages?.width ?? NaN)).toBeLessThanOrEqual((dock?.x ?? NaN) + 1);
     expect(await runAxe(page.mainFrame())).toEqual([]);
     await page.getByRole("button", { name: "Unpin" }).click();
-    await page.getByRole("tab", { name: "Figures" }).click();
+    await openContents(page, "Figures");
     await page.getByRole("button", { name: "Pin Figure 8" }).press("Enter");
     await page.getByRole("complementary", { name: "Figure 8, pinned" }).waitFor();
     await page.getByRole("button", { name: "Unpin" }).first().click();
@@ -265,9 +275,9 @@ test("figures, citations and sections are previewed", async () => {
       await page.getByRole("note").getByText("The lamp is lit").waitFor();
       await line(page, "Section 2").click({ position: { x: 20, y: 7 } });
       await eventually(() => shownPage(page)).toBe("2");
-      await page.getByRole("tab", { name: "Cited" }).press("Enter");
+      await openContents(page, "Cited");
       await page.getByRole("button", { name: "cited once" }).press("Enter");
-      await page.getByRole("navigation", { name: "Outline" }).getByRole("button", { name: "Open guide" }).waitFor();
+      await page.locator(".read-outline").getByRole("button", { name: "Open guide" }).waitFor();
       await call("showPaper", { reading: "island", query: "Müller" });
       await page.getByText("1 of 1").waitFor();
       expect((await call("extractText", { bytes: new Uint8Array(file) }))?.pages[1]).toEqual({

@@ -8,7 +8,17 @@ import { island } from "../../papers/island";
 import { makePdf } from "../../papers/make-pdf";
 import { preprint, setPaper } from "../../papers/set-paper";
 import { clearNotes } from "../lighthouse";
-import { goToPage, highlighted, line, pageCount, printed, sheet, shownPage, useTool } from "../paper-parts";
+import {
+  goToPage,
+  highlighted,
+  line,
+  openContents,
+  pageCount,
+  printed,
+  sheet,
+  shownPage,
+  useTool,
+} from "../paper-parts";
 import { openPaper, pdfPath } from "../session-page";
 
 /** Selects from one piece of the paper's text to another with the pointer. */
@@ -53,7 +63,7 @@ test("a paper is read, searched and annotated, and its notes follow it into anot
   });
 
   await step("the outline, Back, Find and Go to page lead through it", async () => {
-    await page.getByRole("navigation", { name: "Outline" }).getByRole("button", { name: "2.2 Sequencers" }).click();
+    await (await openContents(page)).getByRole("button", { name: "2.2 Sequencers" }).click();
     await eventually(() => shownPage(page)).toBe("134"); // the printed page number
     await page.getByRole("button", { name: "Go back" }).click();
     await eventually(() => shownPage(page)).toBe("133");
@@ -167,7 +177,7 @@ test("a paper is read, searched and annotated, and its notes follow it into anot
     await eventually(isDark).toBe(true);
     await useTool(page, "Light pages");
     await eventually(isDark).toBe(false);
-    await page.getByRole("navigation", { name: "Outline" }).getByRole("button", { name: "4 Related Work" }).click();
+    await (await openContents(page)).getByRole("button", { name: "4 Related Work" }).click();
     await page.locator(".pdfViewer").getByText("4 Related Work").waitFor();
   });
 });

@@ -1,12 +1,12 @@
 // A simulation that is opened while a session is showing.
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { eventually, nodes, showYourRun, simulationBeside, standing, takeControls } from "../../e2e/panels";
 import { openPart, openPoint } from "../../e2e/path-bar";
-import { eventually, nodes, simulationBeside, standing } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { takePicture } from "../../editor/picture";
 import { step } from "../../editor/step";
-import { readAt, stageOf } from "../guide/article-parts";
+import { readAt, stageOf, untilStaged } from "../guide/article-parts";
 import { startEditor } from "../joined";
 import { printed } from "../paper-parts";
 import { openReadIt, openSession, shipped } from "../session-page";
@@ -24,7 +24,61 @@ async function expectBeside(page: Page, text: Locator): Promise<void> {
   expect(words.x + words.width).toBeLessThanOrEqual(pane.x + 1);
 }
 
-test("a simulation takes the picture's half of the guide, until it is closed", async () => {
+test("the palette hands over the pictured run, and reading on keeps it one click away", async () => {
+  const { page, window, editor } = await openSession(shipped(2), { viewport });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const pane = simulationBeside(page);
+  const crashed = pane.getByRole("button", { name: /^Node Lima ?, down/ });
+  const loops = "Try to keep two majorities apart";
+  await readAt(page.getByText(/^Rome cannot tell/), 0.1);
+  await untilStaged(page, "Rome gives up its coffee");
+  await editor.settled();
+  const pictured = await stageOf(page).locator(".stage-picture").getAttribute("data-step");
+  await window.inHost(() => window.execute("idsrg.runSimulation.paxos"));
+  expect(await playerIn(page).getAttribute("data-step")).toBe(pictured);
+  expect(await stageOf(page).locator("svg").count()).toBe(0);
+  await step("a switch in the text changes that run, and changes it back", async () => {
+    const name = /^A leader that hears/;
+    await page.getByRole("switch", { name }).first().click();
+    await page.getByRole("switch", { name, checked: false }).first().waitFor();
+    await pane.getByRole("button", { name: "1 rule off" }).waitFor();
+    await page.getByRole("switch", { name }).first().click();
+    await eventually(() => page.getByRole("switch", { name }).first().isChecked()).toBe(true);
+    expect(await playerIn(page).getAttribute("data-step")).toBe(pictured);
+  });
+  await step("the next picture appears once the passage has left the screen", async () => {
+    await pane.getByRole("button", { name: /^Node Lima/ }).click();
+    await crashed.waitFor();
+    await readAt(page.getByText(/^It is no different/));
+    await untilStaged(page, loops);
+    expect(await pane.count()).toBe(0);
+  });
+  await step("back in the run, the passage offers its picture", async () => {
+    await showYourRun(page);
+    await crashed.waitFor();
+    await page.getByRole("button", { name: `Show “${loops}”` }).click();
+    await untilStaged(page, loops);
+  });
+  await step("a run that another has replaced is under Notes", async () => {
+    await takeControls(page);
+    await pane.locator(".study").waitFor();
+    await page.locator(".to-ready").click();
+    await page.getByRole("button", { name: /^Paxos.*, from “Rome gives up its coffee”/ }).click();
+    await crashed.waitFor();
+  });
+  await step("the divider moves by pointer and by keyboard", async () => {
+    const left = async () => Math.round((await pane.boundingBox())!.x / 10);
+    await page.mouse.move((await pane.boundingBox())!.x + 2, 300);
+    await page.mouse.down();
+    await page.mouse.move(373, 300, { steps: 3 });
+    await page.mouse.up();
+    await eventually(left).toBe(37);
+    await page.getByRole("separator", { name: "Width of the pane" }).press("ArrowRight");
+    await eventually(left).toBe(42);
+  });
+});
+
+test("a pinned run stays beside the guide, until the reader follows the text", async () => {
   const { page, window, editor } = await openSession(shipped(2), { viewport });
   const run = () => window.inHost(() => window.execute("idsrg.runSimulation.paxos"));
   const pane = simulationBeside(page);
@@ -51,25 +105,26 @@ test("a simulation takes the picture's half of the guide, until it is closed", a
     await pane.getByRole("button", { name: "1 rule off" }).waitFor();
     await rule.check();
   });
-  await step("Escape closes the rules first, and scrolling closes nothing", async () => {
+  await step("Escape closes the rules first, and scrolling leaves a pinned run", async () => {
     await page.keyboard.press("Escape");
     await pane.getByRole("list", { name: "Rules" }).waitFor({ state: "detached" });
+    await showYourRun(page);
     await readAt(page.getByText(/^Now let Oslo live/));
     await editor.settled();
     expect([await pane.isVisible(), await stageOf(page).isVisible()]).toEqual([true, false]);
   });
   await step("one button gives it the whole width, and back", async () => {
-    await pane.getByRole("button", { name: "Give the simulation the whole width" }).click();
+    await page.getByRole("button", { name: "Give the simulation the whole width" }).click();
     await pane.locator(".player.with-column").waitFor();
     expect(await paragraph.isVisible()).toBe(false);
     await takePicture(page, "beside-wide");
-    await pane.getByRole("button", { name: "Show the text" }).click();
+    await page.getByRole("button", { name: "Show the text" }).click();
     await expectBeside(page, paragraph);
   });
   await step("a command that leads into the text shows it again", async () => {
-    await pane.getByRole("button", { name: "Give the simulation the whole width" }).click();
+    await page.getByRole("button", { name: "Give the simulation the whole width" }).click();
     await window.run("idsrg.openGuide");
-    await pane.getByRole("button", { name: "Give the simulation the whole width" }).waitFor();
+    await page.getByRole("button", { name: "Give the simulation the whole width" }).waitFor();
     await readAt(page.getByText(/^Now let Oslo live/));
   });
   await step("Escape brings back the picture for the text that is now being read, and loses no move", async () => {
@@ -79,7 +134,7 @@ test("a simulation takes the picture's half of the guide, until it is closed", a
     await playerIn(page).press("Escape");
     await stageOf(page).getByText("Ben").first().waitFor();
     expect(await pane.count()).toBe(0);
-    await run();
+    await showYourRun(page);
     await crashed.waitFor();
   });
   await step("a reload restores it", async () => {
@@ -89,7 +144,9 @@ test("a simulation takes the picture's half of the guide, until it is closed", a
       .getByRole("button", { name: /^Node \w+ ?, down/ })
       .waitFor();
   });
-  await step("a switch in the text plays on the guide's stage", async () => {
+  await step("a switch in the text plays its pair if the run lacks its rule", async () => {
+    await window.inHost(() => window.execute("idsrg.runSimulation.raft"));
+    await window.page.getByRole("button", { name: "Your run: Raft" }).waitFor();
     await window.page.locator(".body").getByRole("switch").first().click();
     await stageOf(window.page).locator(".shows-pair").waitFor();
     expect(await simulationBeside(window.page).count()).toBe(0);
@@ -127,9 +184,10 @@ test("the way on from a win is in view, and the picture keeps its size", async (
   expect(offers.y + offers.height).toBeLessThanOrEqual((await pane.locator(".controls").boundingBox())!.y + 1);
 });
 
-test("it stays beside each part of the session, and above the text in a narrow window", async () => {
+test("it stays beside each part of the session, and below the text in a narrow window", async () => {
   const { page, window } = await openSession(shipped(2), { viewport });
   await window.inHost(() => window.execute("idsrg.runSimulation.paxos"));
+  await showYourRun(page);
   for (const [name, text] of [
     ["Paper", ".paper-plan > .split-text"],
     ["Discussion", ".think > .column-text"],
@@ -141,7 +199,8 @@ test("it stays beside each part of the session, and above the text in a narrow w
   }
   await page.setViewportSize({ width: 440, height: 800 });
   const pane = (await simulationBeside(page).boundingBox())!;
-  expect((await page.locator(".brief").boundingBox())!.y).toBeGreaterThanOrEqual(pane.y + pane.height - 1);
+  const notes = (await page.locator(".brief").boundingBox())!;
+  expect(notes.y + notes.height).toBeLessThanOrEqual(pane.y + 1);
   await takePicture(page, "beside-narrow");
   expect(window.tabs).toHaveLength(1);
 });

@@ -21,7 +21,7 @@ import { WAIT_MS } from "../../editor/timeouts";
 import { step } from "../../editor/step";
 import { relayPdf } from "../../papers/relay";
 import { siteProject } from "../../site-project";
-import { highlighted, line, printed, select } from "../paper-parts";
+import { besideText, highlighted, line, openContents, printed, select } from "../paper-parts";
 import { accessibilityOf, phone } from "./site-parts";
 import { openPart, openRow } from "../../e2e/path-bar";
 
@@ -182,8 +182,7 @@ test("a paper without a guide is read from a copy, even one that cannot be store
   });
 
   await step("the copy's ideas are explained, with the group's own, and a known one stays quiet", async () => {
-    const ideas = page.getByRole("tab", { name: "Ideas" });
-    await ideas.click();
+    await openContents(page, "Ideas");
     await page.locator(".read-ideas").getByText("Seals", { exact: true }).waitFor();
     await press(page, /^Raft/);
     const card = page.getByRole("dialog", { name: "Raft" });
@@ -191,7 +190,7 @@ test("a paper without a guide is read from a copy, even one that cannot be store
     await card.getByText("I know this").click();
     await page.reload();
     await choose(page, relayPdf());
-    await ideas.click();
+    await openContents(page, "Ideas");
     await page.locator(".read-ideas li", { hasText: /^Raft/ }).getByRole("img", { name: "known" }).waitFor();
     await press(page, /^Raft/);
     await press(page, "Read more");
@@ -224,18 +223,20 @@ test("with only the link and a phone, a member prepares, sees the agenda and ask
   await page.locator(".read-get").waitFor();
   await takePicture(page, "site-phone-article");
   expect(await accessibilityOf(page)).toEqual([]);
-  await choose(page, printed);
-  await paperIsRead(page);
-  await takePicture(page, "site-phone-paper");
-  await page.locator(".read-fold > summary").tap();
-  await page.getByRole("textbox", { name: "My notes on" }).fill("Who backs up the keys?");
+  await page.getByRole("textbox", { name: "My notes on" }).first().fill("Who backs up the keys?");
   await tap("Ask the group");
   await page.locator(".read-own").getByLabel("Your name").fill("Tess");
   expect(await accessibilityOf(page)).toEqual([]);
   await takePicture(page, "site-phone-ask");
   await tap("Copy and open the channel");
   await page.getByText("Copied for the channel").waitFor();
-  await openPart(page, "Discussion");
+  await choose(page, printed);
+  await paperIsRead(page);
+  expect(await besideText(page).isVisible()).toBe(false);
+  await tap("Show the pane");
+  await besideText(page).waitFor();
+  await takePicture(page, "site-phone-paper");
+  expect(await accessibilityOf(page)).toEqual([]);
   await openRow(page, "point 1");
   await page.locator(".path-body").getByText(question.text).waitFor();
   await openPart(page, "Notes");

@@ -9,7 +9,7 @@ import { sum } from "../../../src/base/numbers";
 import { readAnnotations } from "../../../src/reading/notes/notes-annotations";
 import { type PreviewServer, startPreviewServer } from "../../../src/site/preview-server";
 import { meetingFragment, pathFragment } from "../../../src/wire/site-links";
-import { cursor, eventually } from "../../e2e/panels";
+import { cursor, eventually, simulationBeside } from "../../e2e/panels";
 import { sharedBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";
 import { WAIT_MS } from "../../editor/timeouts";
@@ -155,13 +155,13 @@ test("a member prepares for the next meeting, and attends it", async () => {
 
   await step("the group's own simulation runs, and Back returns to the text", async () => {
     await page.getByRole("link", { name: "run our commit protocol" }).click();
-    const lab = await simulationIn(page);
+    const lab = simulationBeside(page);
     // The first press leaves the poster.
     for (const _ of [1, 2]) await lab.locator(".player").press("ArrowRight");
     await page.waitForURL(/#\/run\?lab=ours.*step=[1-9]/);
     await takePicture(page, "site-own-simulation");
     await page.goBack();
-    await page.locator(".simulation-pane").waitFor({ state: "hidden" });
+    await simulationBeside(page).waitFor({ state: "hidden" });
   });
 
   await step("the meeting view has the same agenda as the page", async () => {
@@ -456,22 +456,22 @@ test("Back returns from a heading in the contents, and from a turn, to the reade
   await expectNear(atHeading);
 
   await page.getByText("A walks further").click();
-  const turn = page.locator(".guide-stage .your-turn");
+  const turn = page.locator(".take-controls");
   await turn.waitFor();
   const atTurn = await top();
   await turn.click();
-  await page.getByRole("button", { name: "Open in the simulator" }).click();
-  const pane = page.locator(".simulation-pane");
+  await page.waitForURL(/#\/run/);
+  const pane = simulationBeside(page);
   await pane.waitFor();
   await page.goBack();
   await pane.waitFor({ state: "hidden" });
   await page.goForward();
-  await pane.waitFor();
+  await pane.locator(".player.turn").waitFor();
+  await page.reload();
+  await pane.locator(".player.turn").waitFor();
+  expect(page.frames()).toHaveLength(1);
   await page.goBack();
   await pane.waitFor({ state: "hidden" });
-  await page.getByRole("button", { name: "Back to the run" }).waitFor();
-  await page.goBack();
-  await page.getByRole("button", { name: "Back to the run" }).waitFor({ state: "detached" });
   await expectNear(atTurn);
 });
 

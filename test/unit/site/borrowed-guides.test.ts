@@ -66,7 +66,7 @@ it.each(knownPapers.map((paper, at) => ({ ...paper, entry: entries[at]! })))(
     expect(page.picture === undefined).toBe(labs.length === 0);
     for (const lab of [...(page.picture ? [page.picture.lab] : []), ...simulations]) {
       expect(ofOthers).not.toContain(lab);
-      expect(data.labs).toHaveProperty(lab);
+      expect(readFileSync(join(out, `simulations/${lab}.html`), "utf8")).toContain(lab);
     }
 
     const isRelated = plan === undefined;

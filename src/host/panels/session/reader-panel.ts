@@ -408,9 +408,9 @@ export class ReaderPanel {
           this.#dependencies.labServices(),
           (line) => log.warn(`Lab ${request.lab}: ${line}`),
         ),
-      simulationShown: ({ lab, isOpen }) => {
-        if (!isOpen) progress.closedLab(lab);
-        this.#hasSimulation = isOpen;
+      simulationShown: ({ lab, run }) => {
+        if (!run) progress.closedLab(lab);
+        this.#hasSimulation = run !== undefined;
         this.tab.onShownChanged();
       },
       ...meetingHandlers(this.#dependencies, () => this.#entry, this.panel),
@@ -424,6 +424,7 @@ export class ReaderPanel {
         return userLabs.codeOf(lab);
       },
       partShown: () => {},
+      embedRun: () => {},
       markPlace: () => ({ isMarked: false }),
       goBeyond: () => panelHistory.back(this.panel)?.reveal(),
       openExternal: ({ href }) => openExternal(href),

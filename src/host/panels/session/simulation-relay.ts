@@ -1,11 +1,11 @@
 // Serves the simulation beside a session's text, which makes the same requests as it would in a tab of its own.
 import * as vscode from "vscode";
 import { labHostContract } from "../../../wire/lab";
-import type { readerEditorContract } from "../../../wire/reader";
+import type { readerCoreContract } from "../../../wire/reader";
 import { type RpcParams, RpcPeer, type RpcResult } from "../../../wire/rpc";
 import { type LabHandlerDependencies, labHandlers, type LabPage } from "../simulation/lab-handlers";
 
-type Contract = typeof readerEditorContract;
+type Contract = typeof readerCoreContract;
 
 /** Validates and handles one message, and returns the answer or refusal. */
 export async function relayToSimulationHost(

@@ -2,7 +2,7 @@
 // will show it, and only then loads that page, which takes over the viewer. Keep this bundle small.
 import * as z from "zod/mini";
 import { firstPageContract, paperViewportSchema } from "../../../wire/paper-viewport";
-import { layoutAttributes, readLayout, storedChoices } from "../../path/read/read-layout";
+import { storedLayout } from "../../path/read/stored-layout";
 import { createPaperElements } from "../../pdf/paper-elements";
 import { openPdf } from "../../pdf/pdf";
 import { prestartPdfWorker } from "../../pdf/start-pdf-worker";
@@ -10,12 +10,15 @@ import { PaperViewer, untilPainted } from "../../pdf/viewer";
 import { connectToHost } from "../../platform/connection";
 import { htmlElement } from "../../platform/html-element";
 import { importWithRetry } from "../../platform/import-with-retry";
-import { pageWidth } from "../../platform/page-width";
 import { announceFailure } from "../../ui/status";
 
 /** The part of a `SavedPaper` that decides what to draw. */
-const savedPaper = z.object({ view: z.optional(paperViewportSchema), playing: z.optional(z.unknown()) });
-const savedSchema = z.object({ reading: z.optional(z.string()), papers: z.record(z.string(), savedPaper) });
+const savedPaper = z.object({ view: z.optional(paperViewportSchema) });
+const savedSchema = z.object({
+  reading: z.optional(z.string()),
+  papers: z.record(z.string(), savedPaper),
+  pane: z.optional(z.object({ isShown: z.boolean() })),
+});
 const { call, savedState } = connectToHost({}, {}, firstPageContract);
 const closing = new AbortController();
 
@@ -23,9 +26,10 @@ async function draw(): Promise<void> {
   prestartPdfWorker();
   const { reading, version, file, view: lastView } = await call("firstPage", {});
   const saved = savedSchema.safeParse(savedState).data;
-  const { view = lastView, playing } = saved?.papers[reading] ?? {};
-  // A restored tab may have moved on to another screen, or to a simulation.
-  if (file.kind !== "bytes" || playing || (saved && saved.reading !== reading)) return;
+  const { view = lastView } = saved?.papers[reading] ?? {};
+  // The pane would take some of the room, and a restored tab may have moved on to another screen.
+  const hasPane = saved?.pane?.isShown || storedLayout.get()?.hasPlan;
+  if (file.kind !== "bytes" || hasPane || (saved && saved.reading !== reading)) return;
   const pdf = await openPdf(file.bytes, { closed: closing.signal, call });
   const elements = createPaperElements();
   document.querySelector(".first-page")?.append(frameAround(elements.scroller));
@@ -41,14 +45,7 @@ async function draw(): Promise<void> {
 /** Returns the frame that `PaperScreen` will put around the pages, without its content. */
 function frameAround(pages: HTMLElement): HTMLElement {
   const box = (className: string, ...children: readonly Node[]) => htmlElement("div", { className }, ...children);
-  const choices = storedChoices.get() ?? {};
-  const inMargin = choices.hasPlan ? "notes" : "cards";
-  const { className, style } = layoutAttributes(
-    readLayout(pageWidth(), undefined, inMargin, choices),
-    !choices.hasPlan,
-  );
-  const frame = box(className, box("read-stage", box("paper-bar"), box("sheets-room", pages)));
-  for (const [name, value] of Object.entries(style)) frame.style.setProperty(name, value);
+  const frame = box("read-paper plain with-cards", box("read-stage", box("paper-bar"), box("sheets-room", pages)));
   return Object.assign(frame, { ariaBusy: "true" });
 }
 

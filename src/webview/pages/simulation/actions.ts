@@ -54,7 +54,9 @@ export function createActions(store: Store<State, PageEvent>, host: Host) {
   // Nothing is shown until the host has said which saved state is newer, so restoring cannot undo a user's action.
   const start = async (requested: LabTarget | undefined): Promise<void> => {
     const pageState = savedLabSchema.safeParse(host.savedState).data;
-    const ready = await call("ready", { kept: pageState ? (pageState.keptAt ?? 0) : null });
+    const kept = pageState ? (pageState.keptAt ?? 0) : null;
+    // A run that was saved since the page loaded is the latest, and the host's copy may be another tab's.
+    const ready = await call("ready", { kept: requested && (kept ?? 0) > performance.timeOrigin ? null : kept });
     const target = requested ?? ready.target;
     const newer = ready.saved ?? pageState;
     if (newer) enqueue(() => restoredScreen(newer).then(open));

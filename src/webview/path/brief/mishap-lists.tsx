@@ -2,7 +2,8 @@
 import type { ComponentChildren, JSX } from "preact";
 import { withFullStop } from "../../../base/text";
 import { shadingIf } from "../../../reading/markdown/shading-plugin";
-import type { Playing } from "../../player/playing";
+import type { Pane } from "../../pane/pane";
+import type { CrossedOutRule } from "../rule-picture";
 import { Button } from "../../ui/button";
 import type { CrossedOut, Mishaps } from "./mishaps";
 import { useUniqueId } from "../../ui/use-unique-id";
@@ -15,11 +16,12 @@ export const mishapTitles = {
 export const byHand = "I did it by hand.";
 
 interface Props extends Mishaps {
-  readonly play: (playing: Playing) => void;
+  readonly pane: Pane;
+  readonly play: (rule: CrossedOutRule) => void;
   readonly openStep: (id: string) => void;
 }
 
-export function MishapLists({ invented, crossedOut, wrongGuesses, play, openStep }: Props): JSX.Element {
+export function MishapLists({ invented, crossedOut, wrongGuesses, pane, play, openStep }: Props): JSX.Element {
   return (
     <>
       {invented.length > 0 && (
@@ -32,7 +34,7 @@ export function MishapLists({ invented, crossedOut, wrongGuesses, play, openStep
                 place={rule.section}
                 quotation={<>{text}</>}
                 action="See why"
-                act={() => play({ target: { lab }, breaks: rule.id })}
+                act={() => play({ lab, id: rule.id })}
               >
                 {remark}
               </Entry>
@@ -45,7 +47,7 @@ export function MishapLists({ invented, crossedOut, wrongGuesses, play, openStep
           <h2>{mishapTitles.crossedOut}</h2>
           <ul>
             {crossedOut.map((each) => (
-              <CrossedOutEntry key={each.key} entry={each} play={play} />
+              <CrossedOutEntry key={each.key} entry={each} {...{ pane, play }} />
             ))}
           </ul>
         </section>
@@ -61,9 +63,7 @@ export function MishapLists({ invented, crossedOut, wrongGuesses, play, openStep
                 isPrivate={isPrivate}
                 quotation={<q>{asked}</q>}
                 action="See why"
-                act={() =>
-                  proposal === undefined || !run ? openStep(key) : play({ target: { lab: run.lab }, proposal })
-                }
+                act={() => (proposal === undefined || !run ? openStep(key) : pane.openLink({ lab: run.lab }, proposal))}
               >
                 {said}
               </Entry>
@@ -75,20 +75,19 @@ export function MishapLists({ invented, crossedOut, wrongGuesses, play, openStep
   );
 }
 
-function CrossedOutEntry({ entry, play }: Pick<Props, "play"> & { readonly entry: CrossedOut }): JSX.Element {
+function CrossedOutEntry({
+  entry,
+  pane,
+  play,
+}: Pick<Props, "pane" | "play"> & { readonly entry: CrossedOut }): JSX.Element {
   const { lab, rule, statement, isPrivate, ownRun, failure } = entry;
   // The reader's run is watched from its start, and must not resume as a turn.
-  const playing: Playing = ownRun
-    ? { target: { ...ownRun, step: 0, turn: undefined } }
-    : { target: { lab: lab.id }, breaks: rule.id, seen: failure };
+  const replay = (): void =>
+    ownRun
+      ? pane.openLink({ ...ownRun, step: 0, turn: undefined, play: true })
+      : play({ lab: lab.id, id: rule.id, seen: failure });
   return (
-    <Entry
-      place={rule.section}
-      isPrivate={isPrivate}
-      quotation={<del>{statement}</del>}
-      action="Replay"
-      act={() => play({ ...playing })}
-    >
+    <Entry place={rule.section} isPrivate={isPrivate} quotation={<del>{statement}</del>} action="Replay" act={replay}>
       {failure && withFullStop(failure.harm)} {ownRun && <b>{byHand}</b>}
     </Entry>
   );

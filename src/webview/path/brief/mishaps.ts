@@ -11,7 +11,7 @@ import { applyVocabulary, formatPhrase, type Presenter } from "../../../views/pr
 import { ignoring } from "../../../wire/failures";
 import type { LabTarget } from "../../../wire/run";
 import { loadGuideLab } from "../../player/guide-lab";
-import type { SeenFailure } from "../../player/playing";
+import type { SeenFailure } from "../../stage/showing";
 import { type Guess, guesses } from "../../player/proposals/guesses";
 import { verdictRun } from "../../player/proposals/proposal-runs";
 import { runForLink } from "../../player/share/share";

@@ -16,7 +16,8 @@ import { Borrowed } from "../borrowed";
 import { composeOnStep } from "../step-note";
 import type { Group } from "../../../wire/meeting";
 import type { Note } from "../../../wire/note";
-import type { Playing } from "../../player/playing";
+import { YourRuns } from "../../pane/your-runs";
+import { type CrossedOutRule, RulePicture } from "../rule-picture";
 import { useStore } from "../../platform/store";
 import { Alert } from "../../ui/alert";
 import { announceFailure } from "../../ui/status";
@@ -29,7 +30,7 @@ import { DraftForm } from "./draft-form";
 import { exportedMishaps } from "./exported-mishaps";
 import { MishapLists } from "./mishap-lists";
 import { loadMishaps, type Mishaps, useMishaps } from "./mishaps";
-import { FailurePicture, Replay } from "./replay";
+import { FailurePicture } from "./failure-picture";
 import { StrayDrafts } from "./stray-drafts";
 import { linesToRemember, Takeaways } from "./takeaways";
 import { useSections } from "./use-sections";
@@ -49,7 +50,11 @@ export function NotesScreen(props: Props): JSX.Element {
   const { value: group = noGroup, error } = useLoaded(host.group);
   const loaded = useMishaps(path, progress);
   const mishaps = loaded ?? noMishaps;
-  const [playing, play] = useState<Playing>();
+  const [replayed, setReplayed] = useState<CrossedOutRule>();
+  const play = (rule: CrossedOutRule): void => {
+    setReplayed(rule);
+    host.pane.follow();
+  };
   const notes = visibleNotes(useStore(host.notes));
   useStore(host.drafts);
   const typed = Object.fromEntries(host.drafts.all("answer").map(({ key, text }) => [key, text]));
@@ -103,7 +108,11 @@ export function NotesScreen(props: Props): JSX.Element {
     </ul>
   );
   const pictured = mishaps.crossedOut.find(({ ownRun }) => ownRun) ?? mishaps.crossedOut[0];
-  const failure = playing ? <Replay {...props} {...{ playing, play }} /> : pictured && <FailurePicture {...pictured} />;
+  const failure = replayed ? (
+    <RulePicture {...props} rule={replayed} vocabulary={progress.vocabulary} restore={() => setReplayed(undefined)} />
+  ) : (
+    pictured && <FailurePicture {...pictured} />
+  );
   return (
     <div class="text-column brief">
       <header>
@@ -153,7 +162,8 @@ export function NotesScreen(props: Props): JSX.Element {
             )
           );
         })}
-        <MishapLists {...mishaps} {...{ play, openStep }} />
+        <MishapLists {...mishaps} {...{ play, openStep }} pane={host.pane} />
+        <YourRuns pane={host.pane} progress={progress} />
         <p class="path-meta">
           {subtitle} <span class="brief-status">{omitted}</span>
         </p>

@@ -75,7 +75,6 @@ export function IdeaCardBody({ card, paper }: Props): JSX.Element {
 /** Introduces a clip while it plays. */
 export const ClipNote = ({ idea }: { readonly idea: Idea }): JSX.Element => (
   <div class="idea idea-playing">
-    <h2>{idea.title}</h2>
     <p class="idea-text">{idea.clip?.notice}</p>
     <p class="path-meta">This shows the general idea, not this paper’s system.</p>
   </div>

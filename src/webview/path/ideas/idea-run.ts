@@ -9,6 +9,7 @@ import { endingOf } from "../../player/story/ending";
 import { openingMs } from "../../player/story/playback";
 import { storyOf } from "../../player/story/story";
 import { openRun } from "../../player/state/opening";
+import type { LabTarget } from "../../../wire/run";
 
 export interface IdeaRun {
   readonly run: PlayerState;
@@ -17,7 +18,7 @@ export interface IdeaRun {
   readonly end: number;
 }
 
-export function openIdeaRun(lab: Lab, clip: IdeaClip): IdeaRun {
+export function openIdeaRun(lab: Lab, clip: Pick<IdeaClip, "until"> & { readonly target: LabTarget }): IdeaRun {
   const run = openRun(lab, clip.target);
   const keyStep = momentIndices(run).get(clip.until ?? "");
   const { until: end } = endingOf(run);

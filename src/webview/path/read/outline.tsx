@@ -1,4 +1,4 @@
-// The pane to the left of the paper: its sections, notes, a first look, ideas, figures and references.
+// The paper's contents, which drop down over its pages: sections, a first look, ideas, figures and references.
 import type { JSX, TargetedKeyboardEvent } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { firstLook } from "../../../reading/papers/first-look";
@@ -7,27 +7,27 @@ import type { ReadStep } from "../../../reading/path/path";
 import type { OutlineNode } from "../../pdf/bookmarks";
 import { IdeaList } from "../ideas/idea-list";
 import { FirstLook } from "./first-look";
-import { NoteList } from "./note-list";
 import { useOtherPaper } from "./other-paper";
 import { CitedPapers, FigureList } from "./outline-lists";
 import type { PaperProps } from "../step-props";
 import { SectionLabel } from "./section-label";
 import type { FollowedPlan } from "./use-followed-plan";
+import { citedQuote, type Note } from "../../../reading/notes/note";
+import type { PassageFinder } from "../../../reading/papers/passages";
 
 interface Props extends PaperProps {
   readonly plan: FollowedPlan;
-  readonly isOverlaid: boolean;
   /** Whether to leave out the plan's advice and ticks. */
   readonly isPlain: boolean;
   /** Called when the reader has gone somewhere. */
   readonly used: () => void;
 }
 
-const tabs = ["Sections", "Notes", "About", "Ideas", "Figures", "Cited"] as const;
+const tabs = ["Sections", "About", "Ideas", "Figures", "Cited"] as const;
 
 export function Outline(props: Props): JSX.Element {
-  const { paper, reading, isOverlaid, used } = props;
-  const { content, listed } = paper.state;
+  const { paper, reading, used } = props;
+  const { content } = paper.state;
   const [chosen, setTab] = useState<(typeof tabs)[number]>("Sections");
   const { figures = [], references = [] } = content ? firstLook(content.passages.paper) : {};
   const found = paper.state.assumed?.found ?? [];
@@ -37,24 +37,18 @@ export function Outline(props: Props): JSX.Element {
     Ideas: found.length,
     Figures: figures.length,
     Cited: references.length,
-    Notes: 1,
   };
   const offered = tabs.filter((name) => sizes[name] > 0);
-  const tab = listed ? "Notes" : offered.includes(chosen) ? chosen : "Sections";
-  const choose = (name: typeof chosen): void => {
-    if (name !== "Notes") setTab(name);
-    paper.actions.set({ listed: name === "Notes" ? {} : undefined });
-  };
+  const tab = offered.includes(chosen) ? chosen : "Sections";
+  const toRead = reading.steps.filter(({ depth }) => depth !== "skip");
+  const done = toRead.filter(({ id }) => props.progress.done.includes(id));
   const root = useRef<HTMLElement>(null);
-  useLayoutEffect(
-    () => void (isOverlaid && root.current?.querySelector<HTMLElement>("[aria-selected=true]")?.focus()),
-    [],
-  );
+  useLayoutEffect(() => root.current?.querySelector<HTMLElement>("[aria-selected=true]")?.focus(), []);
   return (
-    <nav ref={root} class={isOverlaid ? "read-outline overlaid" : "read-outline"} aria-label="Outline">
+    <nav ref={root} class="read-outline" aria-label="Contents">
       <div
         role="tablist"
-        aria-label="Contents"
+        aria-label="Lists"
         onKeyDown={(event) => moveFocus(event, "ArrowLeft", "ArrowRight")?.click()}
       >
         {offered.map((name) => (
@@ -64,7 +58,7 @@ export function Outline(props: Props): JSX.Element {
             role="tab"
             aria-selected={name === tab}
             tabIndex={name === tab ? 0 : -1}
-            onClick={() => choose(name)}
+            onClick={() => setTab(name)}
           >
             {name}
           </button>
@@ -74,17 +68,17 @@ export function Outline(props: Props): JSX.Element {
         key={tab}
         role="tabpanel"
         aria-label={tab}
-        onKeyDown={(event) =>
-          tab === "Notes" || event.target instanceof HTMLInputElement || moveFocus(event, "ArrowUp", "ArrowDown")
-        }
+        onKeyDown={(event) => event.target instanceof HTMLInputElement || moveFocus(event, "ArrowUp", "ArrowDown")}
       >
         {tab === "Sections" && <Sections {...props} />}
         {tab === "About" && <FirstLook {...props} />}
         {tab === "Ideas" && <IdeaList {...{ paper, found, used }} />}
         {tab === "Figures" && content && <FigureList {...{ paper, figures, used }} pdf={content.pdf} />}
-        {tab === "Notes" && <NoteList {...props} />}
         {tab === "Cited" && <CitedPapers {...{ paper, references }} />}
       </div>
+      {tab === "Sections" && !props.isPlain && toRead.length > 1 && (
+        <p class="read-progress">{`${done.length} of ${toRead.length} sections read`}</p>
+      )}
     </nav>
   );
 }
@@ -113,13 +107,9 @@ function Sections(props: Props): JSX.Element {
     [ranges, reading.steps.length, isOther],
   );
   const current = rows.find(({ step, startsStep }) => startsStep && step?.id === shown.id);
-  const rowsWithRules = useMemo(
-    () =>
-      state.rules.map(({ firstLine }) => {
-        const line = content?.passages.paper.lines.indexOf(firstLine) ?? -1;
-        return rows.findLast(({ start }) => start !== undefined && start <= line);
-      }),
-    [rows, state.rules],
+  const rowsOfNotes = useMemo(
+    () => state.notes.map((note) => content && rowOfNote(note, rows, content.passages)),
+    [rows, state.notes],
   );
   const list = useRef<HTMLOListElement>(null);
   useLayoutEffect(
@@ -160,7 +150,7 @@ function Sections(props: Props): JSX.Element {
               <SectionLabel
                 {...row}
                 depth={row.startsStep ? depthOf(row) : undefined}
-                hasRule={rowsWithRules.includes(row)}
+                noteCount={rowsOfNotes.filter((each) => each === row).length}
                 isDone={!isPlain && progress.done.includes(row.step?.id ?? "")}
               />
             </button>
@@ -176,6 +166,21 @@ function Sections(props: Props): JSX.Element {
       {content && rows.length + bookmarks.length === 0 && <p class="path-meta">No headings were found in this PDF.</p>}
     </>
   );
+}
+
+/** Returns undefined for a bare highlight, and for a note whose passage this copy lacks. */
+function rowOfNote(
+  { body, citation }: Note,
+  rows: readonly OutlineRow<ReadStep>[],
+  passages: PassageFinder,
+): OutlineRow<ReadStep> | undefined {
+  const span = body !== "" && citation?.quotation ? passages.findAnywhere(citedQuote(citation)) : undefined;
+  const first = span && passages.paper.characterAt(span.start);
+  if (!first) return undefined;
+  const line = passages.paper.lines.findIndex(
+    ({ page, pieces }) => page === first.page && pieces[0] <= first.piece && first.piece <= pieces[1],
+  );
+  return rows.findLast(({ start }) => start !== undefined && start <= line);
 }
 
 interface BookmarksProps {

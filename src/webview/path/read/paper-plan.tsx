@@ -9,7 +9,7 @@ import { shortAuthors } from "../../../reading/page/citation";
 import { formatMinutes, type PathReading, type ReadStep } from "../../../reading/path/path";
 import type { PaperController } from "../../pdf/paper-controller";
 import { Frame } from "../../stage/frame";
-import { Split } from "../../ui/split";
+import { Beside } from "../../pane/beside";
 import { OpeningScene } from "../path-scene";
 import { rendered, type StepProps } from "../step-props";
 import { Alternatives } from "./alternatives";
@@ -37,39 +37,49 @@ export function PaperPlan(props: Props): JSX.Element {
     ? steps.length > 1 && <PlanChart {...reading} />
     : reading.picture && <OpeningScene {...{ path, host }} reading={reading.id} />;
   return (
-    <Split class="paper-plan" stage={stage}>
-      <p class="eyebrow" {...shading}>
-        {[shortAuthors(authors), year].filter(Boolean).join(", ")}
-      </p>
-      <h1 {...shading}>{title}</h1>
-      {why && <p {...shading}>{withCurlyQuotes(why)}</p>}
-      <GetPaper {...{ reading, host }} />
-      <Alternatives {...props} />
-      {path.isBarePaper && paper && <NoteList {...{ paper, path, host }} />}
-      {!hasNotes && !path.isBarePaper && <SectionNotes {...props} isInPlan />}
-      {hasNotes && (
-        <section class="plan-notes">
-          <h2 class="eyebrow">Reading it elsewhere? Our notes, section by section</h2>
-          <ol>
-            {steps.map((step) => (
-              <li key={step.id} {...(step.id === citedId && { ref: cited, tabIndex: -1, "aria-current": true })}>
-                <h3 {...shading}>
-                  {step.link ? <a href={step.link}>{headingOf(step)}</a> : headingOf(step)}
-                  {props.progress.done.includes(step.id) && (
-                    <span role="img" aria-label="done">
-                      {" "}
-                      ✓
-                    </span>
-                  )}
-                </h3>
-                <p {...shading} {...rendered(step.html)} />
-                <SectionNotes {...props} step={step} isInPlan />
-              </li>
-            ))}
-          </ol>
-        </section>
+    <div class="paper-plan">
+      <div class="split-text">
+        <p class="eyebrow" {...shading}>
+          {[shortAuthors(authors), year].filter(Boolean).join(", ")}
+        </p>
+        <h1 {...shading}>{title}</h1>
+        {why && <p {...shading}>{withCurlyQuotes(why)}</p>}
+        <GetPaper {...{ reading, host }} />
+        <Alternatives {...props} />
+        {path.isBarePaper && paper && <NoteList {...{ paper, path, host }} />}
+        {!hasNotes && !path.isBarePaper && <SectionNotes {...props} />}
+        {hasNotes && (
+          <section class="plan-notes">
+            <h2 class="eyebrow">Reading it elsewhere? Our notes, section by section</h2>
+            <ol>
+              {steps.map((step) => (
+                <li key={step.id} {...(step.id === citedId && { ref: cited, tabIndex: -1, "aria-current": true })}>
+                  <h3 {...shading}>
+                    {step.link ? <a href={step.link}>{headingOf(step)}</a> : headingOf(step)}
+                    {props.progress.done.includes(step.id) && (
+                      <span role="img" aria-label="done">
+                        {" "}
+                        ✓
+                      </span>
+                    )}
+                  </h3>
+                  <p {...shading} {...rendered(step.html)} />
+                  <SectionNotes {...props} step={step} />
+                </li>
+              ))}
+            </ol>
+          </section>
+        )}
+      </div>
+      {stage && (
+        <Beside
+          pane={host.pane}
+          passage={{ id: `plan:${reading.id}`, title: hasNotes ? "Reading plan" : reading.name }}
+        >
+          {stage}
+        </Beside>
       )}
-    </Split>
+    </div>
   );
 }
 

@@ -13,26 +13,22 @@ import { AskForm, Receipt } from "../brief/ask-form";
 import { type AnswerState, useAnswer } from "../use-answer";
 import { askKey, type StepProps } from "../step-props";
 import { sectionName } from "./step-facts";
-import { readingNoun } from "../../../reading/session/reading-kind";
 
 /** The text is a draft while it is typed, and becomes an ordinary note when the field is left. */
-export function SectionNotes(props: StepProps<ReadStep> & { readonly isInPlan?: boolean }): JSX.Element {
-  const { step, isInPlan = false } = props;
-  const reading = props.path.readings.find(({ id }) => id === step.reading);
-  const noun = readingNoun(reading?.kind, reading?.title);
-  const placeholder = isInPlan ? "Write a note…" : `Write a note, or select text in the ${noun}…`;
+export function SectionNotes(props: StepProps<ReadStep>): JSX.Element {
+  const { step } = props;
   const state = useAnswer(props, `On ${step.name}:`);
   const { answer, error } = state;
   const label = `My notes on ${sectionName(step) ?? "this reading"}`;
-  // Beside a PDF the shortcut finishes the section. In a plan it would finish the whole reading.
+  // The shortcut would otherwise finish the whole reading.
   const saveOnShortcut = (event: KeyboardEvent): void => {
-    if (!isInPlan || event.key !== "Enter" || !(event.ctrlKey || event.metaKey) || event.isComposing) return;
+    if (event.key !== "Enter" || !(event.ctrlKey || event.metaKey) || event.isComposing) return;
     event.preventDefault();
     void state.track(answer.save());
   };
   return (
     <div class="writing-card read-own" onKeyDown={saveOnShortcut}>
-      <AnswerField state={state} aria-label={label} placeholder={placeholder} />
+      <AnswerField state={state} aria-label={label} placeholder="Write a note…" />
       {answer.isDraft && (
         <Button variant="link" class="save-draft" onClick={() => void state.track(answer.save())}>
           Save this draft

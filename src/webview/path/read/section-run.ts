@@ -4,7 +4,7 @@ import type { Lab } from "../../../lab-kit/lab";
 import { openingScenario } from "../../../lab-kit/story/poster";
 import type { LabTarget } from "../../../wire/run";
 
-export const runsOf = (lab: Lab | Study | undefined): readonly { readonly id: string; readonly title: string }[] =>
+const runsOf = (lab: Lab | Study | undefined): readonly { readonly id: string; readonly title: string }[] =>
   (lab?.kind === "study" ? lab.findings : lab?.scenarios) ?? [];
 
 export const titleOf = (lab: Lab | Study | undefined, { scenario }: LabTarget): string =>

@@ -1,21 +1,25 @@
 // Chooses the picture beside a section of the paper, and follows the page within that section.
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { ReadStep } from "../../../reading/path/path";
-import { type Scene, sceneOfRun, standsAlone } from "../../../reading/scenes/scene";
+import { labOf, type Scene, sceneOfRun, standsAlone } from "../../../reading/scenes/scene";
 import type { LabReference } from "../../../reading/session/session";
 import type { PaperController } from "../../pdf/paper-controller";
 import type { LocatedRule } from "../../pdf/rules/located-rules";
 import { openingSceneOf } from "../path-scene";
 import type { PaperProps } from "../step-props";
+import { hasSwitchedRule } from "../../pdf/rules/rule-actions";
+import { loadLab } from "../../player/code/lab-code";
+import { useLoaded } from "../../ui/use-loaded";
+import { titleOf, withScenario } from "./section-run";
 
-export interface SectionScene {
+interface SectionScene {
   readonly scene: Scene;
   /** Set if the scene is the one that this rule's switch replays. */
   readonly rule?: LocatedRule;
 }
 
 /** Returns the scene in which the guide introduces a rule. */
-export const sceneOfRule = (
+const sceneOfRule = (
   scenes: readonly Scene[],
   { lab, id }: { readonly lab: string; readonly id: string },
 ): Scene | undefined =>
@@ -69,7 +73,7 @@ function useVisibleRule(paper: PaperController, scenes: readonly Scene[]): Locat
   return visible;
 }
 
-export function useSectionScene({ paper, path: { scenes }, step, reading }: PaperProps): SectionScene | undefined {
+function useChosenScene({ paper, path: { scenes }, step, reading }: PaperProps): SectionScene | undefined {
   const rule = useVisibleRule(paper, scenes);
   const related = reading.steps.some(({ html }) => html !== "")
     ? undefined
@@ -84,4 +88,15 @@ export function useSectionScene({ paper, path: { scenes }, step, reading }: Pape
     const scene = own ?? (isFirst ? openingSceneOf(scenes, reading.id) : undefined);
     return scene && { scene };
   }, [rule, step.id, related]);
+}
+
+/** A scene without a headline gets its scenario's title. */
+export function useSectionScene(props: PaperProps): Scene | undefined {
+  const { scene, rule } = useChosenScene(props) ?? {};
+  const id = scene && labOf(scene.cue);
+  const { value: lab } = useLoaded(async () => (id === undefined ? undefined : loadLab(id)), id);
+  const target = scene?.cue.kind === "run" ? scene.cue.target : undefined;
+  const headline = scene?.headline || (target ? titleOf(lab, withScenario(lab, target)) : "");
+  const detail = rule && !hasSwitchedRule.get() ? "Switch off the blue sentence, and watch again." : "";
+  return useMemo(() => scene && { ...scene, headline, detail }, [scene, headline, detail]);
 }

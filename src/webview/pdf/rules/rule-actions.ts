@@ -21,6 +21,7 @@ export interface RuleActions {
 
 export function createRuleActions({
   store,
+  host,
   viewer,
   elements,
   navigation,
@@ -37,27 +38,20 @@ export function createRuleActions({
       store.dispatch({ kind: "switched", data: { pointedRule: rule } });
     },
     toggleRule: (rule) => {
-      const { playing } = store.state;
-      const inPlay = currentRules(store.state);
-      const target = playing?.target.lab === rule.lab ? playing.target : { lab: rule.lab };
-      // The player may need room, and the sentence must stay where it is while the pages make way.
-      if ("firstLine" in rule) viewer.holdInPlace(rule.firstLine);
-      const others = inPlay?.off.filter((id) => id !== rule.id) ?? [];
-      // A scenario may itself run without a rule that its paper does not have.
-      const isRestorable = playing?.breaks === rule.id && !target.off?.includes(rule.id) && rule.fit !== "opposite";
-      const restored = isRestorable ? undefined : { target: { ...target, off: others } };
-      const data = {
-        playing: isRuleOff(rule, inPlay) ? restored : { target, breaks: rule.id },
-        report: undefined,
-        pointedRule: undefined,
-      };
-      const replaced = [...store.state.rules, ...store.state.missingRules].find(
-        (other) => other.id === playing?.breaks && isRuleOff(other, inPlay),
-      );
-      if (replaced && !isRuleOff(rule, inPlay))
-        announce(`“${replaced.title}” is back on. You can cross out one rule at a time.`);
       hasSwitchedRule.set(true);
-      store.dispatch({ kind: "switched", data });
+      if (host.switchRule(rule)) return;
+      const { pressed, rules, missingRules } = store.state;
+      const inPlay = currentRules(store.state);
+      const isOff = isRuleOff(rule, inPlay);
+      // The pane may have to open, and the sentence must stay where it is while the pages make way.
+      if ("firstLine" in rule) viewer.holdInPlace(rule.firstLine);
+      const replaced = [...rules, ...missingRules].find(({ id }) => pressed?.kind === "rule" && id === pressed.id);
+      if (replaced && !isOff) announce(`“${replaced.title}” is back on. You can cross out one rule at a time.`);
+      // A scenario that itself runs without the rule is played again with it.
+      const off = inPlay?.off.filter((id) => id !== rule.id);
+      const restored = pressed?.kind === "run" ? { ...pressed, target: { ...pressed.target, off } } : undefined;
+      const next = isOff ? restored : ({ kind: "rule", lab: rule.lab, id: rule.id } as const);
+      store.dispatch({ kind: "switched", data: { pressed: next, picturedRules: undefined, pointedRule: undefined } });
     },
     showCited: (place) => {
       const { lab, explained = [] } = currentRules(store.state) ?? {};

@@ -73,7 +73,7 @@ interface TouchProps {
   readonly touch: (target: HitTarget | undefined) => void;
 }
 
-/** Only a pointer needs these areas, because the keyboard has “Your turn”. */
+/** Only a pointer needs these areas, because the keyboard has “Take the controls”. */
 function TouchAreas({ keyframe: { size, nodes, targets }, touch }: TouchProps): JSX.Element {
   const area = ({ x, y, width, height }: Rect, target?: HitTarget): JSX.Element => (
     <rect x={x - width / 2} y={y - height / 2} {...{ width, height }} onClick={() => touch(target)} />

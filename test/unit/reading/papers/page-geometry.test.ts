@@ -2,7 +2,6 @@
 import { expect, it } from "vitest";
 import { measurePaper } from "../../../../src/reading/papers/page-geometry";
 import { buildPaperText } from "../../../../src/reading/papers/paper-text";
-import { readLayout } from "../../../../src/webview/path/read/read-layout";
 import { placeCards } from "../../../../src/webview/pdf/notes/card-placement";
 
 let serial = 0;
@@ -23,56 +22,6 @@ it("each page has its own centre line, which one overlong line does not move", (
 it("a single column is not divided, and slides and scans are not cropped", () => {
   expect(measure(block(120, 700, 360, 30))).toMatchObject({ width: 388, columnWidth: undefined });
   expect([measure(block(50, 700, 500, 4)), measure([])]).toEqual([undefined, undefined]);
-});
-
-it("as room runs out, the outline folds, then one column is shown, then the note folds, all at 14 px or more", () => {
-  const paper = { textSize: 9, width: 532, columnWidth: 270 };
-  const stages = new Set<string>();
-  for (let width = 1392; width >= 440; width--)
-    for (const isPlaying of [false, true]) {
-      const { outline, outlineWidth, isStream, pageWidth, marginWidth } = readLayout(
-        width,
-        paper,
-        isPlaying ? "simulation" : "notes",
-        {},
-      );
-      expect((9 * (pageWidth - 12)) / (isStream ? 270 : 532)).toBeGreaterThanOrEqual(
-        isPlaying && width < 930 ? 12 : 14,
-      );
-      expect(outlineWidth + pageWidth + marginWidth).toBeLessThanOrEqual(width);
-      if (!isPlaying) stages.add(`${outline} ${isStream ? 1 : 2} ${marginWidth > 0 ? "beside" : "folded"}`);
-    }
-  expect([...stages]).toEqual(["docked 2 beside", "closed 2 beside", "closed 1 beside", "closed 1 folded"]);
-  expect(readLayout(900, paper, "cards", {})).toMatchObject({ pageWidth: 900, marginWidth: 0 });
-});
-
-it("without its plan, one column keeps a readable width, and the margin comes before the outline", () => {
-  const paper = { textSize: 10, width: 520, columnWidth: 250 };
-  for (const width of [700, 1092, 1392, 2400])
-    expect(readLayout(width, paper, "cards", { isStream: true }).pageWidth).toBeLessThan(600);
-  expect(readLayout(700, paper, "cards", {})).toMatchObject({ isStream: true, marginWidth: 0 });
-  expect(readLayout(1392, paper, "cards", {})).toMatchObject({ outline: "docked", marginWidth: 300 });
-  expect(readLayout(1092, paper, "cards", {})).toMatchObject({ outline: "closed", isStream: false, marginWidth: 300 });
-});
-
-it("without its plan, an outline that was asked for does not cover the page", () => {
-  const paper = { textSize: 10, width: 520, columnWidth: 250 };
-  const asked = readLayout(1092, paper, "cards", { hasOutline: true });
-  expect(asked).toMatchObject({ outline: "docked", pageWidth: 796, marginWidth: 0 });
-});
-
-it("a one-column paper stays beside a simulation in smaller text, and then becomes a strip of ordinary text", () => {
-  const paper = { textSize: 11, width: 388, columnWidth: undefined };
-  const widths = (width: number) => {
-    const { pageWidth, marginWidth } = readLayout(width, paper, "simulation", {});
-    return [pageWidth, marginWidth];
-  };
-  expect([1392, 944, 900, 840].map(widths)).toEqual([
-    [555, 821],
-    [458, 470],
-    [436, 448],
-    [542, 0],
-  ]);
 });
 
 it("a card is level with its passage or else further down the margin, and an editor stays on screen", () => {

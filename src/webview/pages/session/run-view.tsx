@@ -1,0 +1,130 @@
+// The reader's run in the pane. It is the simulation's own page, whose requests the session's host relays, and a
+// separate bundle.
+import type { JSX } from "preact";
+import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import type { PathProgress } from "../../../reading/path/progress";
+import { type labCoreContract, type labEditorContract, labHostContract } from "../../../wire/lab";
+import { type RpcCall, RpcPeer } from "../../../wire/rpc";
+import type { LabTarget, SavedLab } from "../../../wire/run";
+import type { UserLabCode } from "../../../wire/user-lab-code";
+import type { Run } from "../../pane/state";
+import { withStoredRun } from "../../pane/stored-runs";
+import { guessStore } from "../../path/proposals/guesses";
+import type { HostConnection } from "../../platform/connection";
+import { createStore, type ReadableStore, useStore } from "../../platform/store";
+import { describeProblem } from "../../player/code/user-code";
+import { announceFailure } from "../../ui/status";
+import { type Actions, createActions } from "../simulation/actions";
+import { SimulationPage } from "../simulation/simulation-page";
+import { initialState, update } from "../simulation/state";
+import { UserLabBar } from "../simulation/user-lab-bar";
+import type { Actions as SessionActions } from "./actions";
+import { observeRun } from "./observe-run";
+
+/** A workspace simulation was saved, and has compiled or failed to, or the page has tried its code. */
+export type UserLabEvent =
+  | { readonly kind: "changed"; readonly lab: string; readonly code: UserLabCode }
+  | { readonly kind: "failed"; readonly lab: string; readonly problem: Parameters<typeof describeProblem>[0] }
+  | { readonly kind: "tried"; readonly lab: string; readonly report: Parameters<Actions["reportTrial"]>[0] };
+
+export interface RunProps {
+  readonly run: Run;
+  readonly session: Pick<SessionActions, "call" | "editor" | "pane" | "updateProgress">;
+  readonly progress: PathProgress;
+  readonly userLabEvents: ReadableStore<UserLabEvent | undefined>;
+  /** Set on a meeting's shared screen, where the reader's notes on the run must not appear. */
+  readonly isPublic: boolean;
+  /** Scrolls to a place such as "§2.3". Undefined unless the simulation's paper is on screen. */
+  readonly showCited: ((place: string) => void) | undefined;
+}
+
+/** Key it by the run's id. */
+export function RunView(props: RunProps): JSX.Element {
+  const { run, session, progress, userLabEvents, showCited } = props;
+  const { pane, updateProgress } = session;
+  const { lab, casts } = run.target;
+  const latest = useRef(run);
+  latest.current = run;
+  const report = (shown: LabTarget | undefined): void =>
+    announceFailure(session.call("simulationShown", { lab, run: shown }));
+  const page = useMemo(() => createPage(props), []);
+  const observe = useMemo(() => observeRun(run, session), []);
+  const { actions } = page;
+  const { screen } = useStore(page.store);
+  useLayoutEffect(() => {
+    void actions.start(run.saved ? { lab } : run.target);
+    const unsubscribe = userLabEvents.subscribe(() => {
+      if (userLabEvents.state?.lab === lab) handleUserLabEvent(actions, userLabEvents.state);
+    });
+    return () => {
+      unsubscribe();
+      actions.run.save();
+      pane.protocol.dispatch(undefined);
+      report(undefined);
+      const link = actions.run.linked();
+      if (link) updateProgress((before) => withStoredRun(before, latest.current, { ...link, casts }));
+    };
+  }, []);
+  // Only a website's URL follows the run.
+  useLayoutEffect(() => report(actions.run.linked() ?? run.target), [!session.editor && run.saved]);
+  const title = "lab" in screen ? screen.lab.title : run.title;
+  useLayoutEffect(() => pane.store.dispatch({ kind: "played", id: run.id, change: { title } }), [title]);
+  const body = useRef<HTMLDivElement>(null);
+  // The pane holds the focus until its player has loaded.
+  useEffect(() => {
+    if (document.activeElement === body.current?.parentElement)
+      body.current.querySelector<HTMLElement>(".player")?.focus({ preventScroll: true });
+  });
+  const guesses = guessStore(progress, updateProgress);
+  return (
+    <>
+      <h2 class="visually-hidden">{title ?? "Simulation"}</h2>
+      <div class="user-lab-bar">
+        <UserLabBar {...page} />
+      </div>
+      <div class="simulation-body" ref={body}>
+        <SimulationPage {...page} inPane={{ observe, guesses, ...(showCited && { openPaper: showCited }) }} />
+      </div>
+    </>
+  );
+}
+
+function handleUserLabEvent(actions: Actions, event: UserLabEvent): void {
+  switch (event.kind) {
+    case "changed":
+      return actions.changeCode(event.code);
+    case "failed":
+      return actions.rejectCode(describeProblem(event.problem));
+    case "tried":
+      return actions.reportTrial(event.report);
+  }
+}
+
+function createPage(props: RunProps) {
+  const store = createStore(initialState, update);
+  const actions = createActions(store, relayedHost(props));
+  const sharing = props.isPublic ? { ...actions.sharing, notesHere: () => Promise.resolve([]) } : actions.sharing;
+  return { store, actions: { ...actions, sharing } };
+}
+
+function relayedHost({ run, session }: RunProps): HostConnection<typeof labCoreContract, typeof labEditorContract> {
+  const call: RpcCall<typeof labHostContract> = (method, params) =>
+    new Promise((resolve, reject) => {
+      const peer: RpcPeer<Record<never, never>, typeof labHostContract> = new RpcPeer({
+        serves: {},
+        handlers: {},
+        calls: labHostContract,
+        post: (message) =>
+          void session.call("relay", { lab: run.target.lab, message }).then(({ reply }) => peer.receive(reply), reject),
+        log: console.warn,
+      });
+      peer.call(method, params).then(resolve, reject);
+    });
+  return {
+    call: call as RpcCall<typeof labCoreContract>,
+    editor: session.editor && (call as RpcCall<typeof labEditorContract>),
+    savedState: run.saved,
+    saveState: (saved) =>
+      session.pane.store.dispatch({ kind: "played", id: run.id, change: { saved: saved as SavedLab } }),
+  };
+}

@@ -1,0 +1,146 @@
+// The frame of the pane: the reader's run while that is shown, the divider, and the bar that says what is showing.
+import type { ComponentChildren, JSX } from "preact";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { Icon } from "../../views/icon";
+import { isTyping } from "../platform/shortcuts";
+import { useStore } from "../platform/store";
+import { Button, IconButton } from "../ui/button";
+import { Divider } from "./divider";
+import type { Pane } from "./pane";
+import { isWide, type PaneState, type Passage, type Run, runOf, showsRun } from "./state";
+
+interface PaneProps {
+  readonly pane: Pane;
+  /** Whether the sheet of a narrow window starts lowered, to leave the room to the text. */
+  readonly startsLowered: boolean;
+  readonly renderRun: (run: Run) => ComponentChildren;
+  /** Copies the HTML that embeds the run in another page. Only a website offers it. */
+  readonly embed: ((title: string) => void) | undefined;
+}
+
+export function PaneView({ pane, startsLowered, renderRun, embed }: PaneProps): JSX.Element | null {
+  const state = useStore(pane.store);
+  const passage = useStore(pane.passage);
+  const handover = useStore(pane.handover);
+  const [isLowered, setLowered] = useState(startsLowered);
+  useLayoutEffect(() => setLowered(startsLowered && !pane.showsRun), [startsLowered]);
+  useLayoutEffect(() => pane.requests.subscribe(() => setLowered(false)), []);
+  useLayoutEffect(() => void document.body.classList.toggle("pane-lowered", isLowered), [isLowered]);
+  const run = runOf(state);
+  const shown = showsRun(state) ? run : undefined;
+  const root = useRunFocus(pane, shown);
+  useLayoutEffect(() => shown && onFreeEscape(pane.follow), [shown?.id]);
+  if (!run && !passage) return null;
+  return (
+    <aside class="pane" aria-label="Pane" ref={root}>
+      {shown && (
+        <section class="simulation-beside" aria-label="Simulation" tabIndex={-1}>
+          {renderRun(shown)}
+        </section>
+      )}
+      <div class="pane-bar">
+        {run && <ViewSwitch {...{ pane, state, run }} />}
+        {!run && isLowered && <p class="pane-title">{passage?.title}</p>}
+        {!shown && handover && !handover.isInteractive ? (
+          <Button class="take-controls" onClick={pane.takeControls}>
+            <Icon name="play" />
+            Take the controls
+          </Button>
+        ) : (
+          run && <p class="pane-status">{statusOf(state, passage)}</p>
+        )}
+        {shown && embed && (
+          <Button variant="quiet" onClick={() => embed(shown.title ?? "Simulation")}>
+            Embed
+          </Button>
+        )}
+        {shown && (
+          <IconButton
+            name={isWide(state) ? "Show the text" : "Give the simulation the whole width"}
+            icon="width"
+            press={() => pane.store.dispatch({ kind: "resized", isWide: !isWide(state) })}
+          />
+        )}
+        <span class="sheet-toggle">
+          <IconButton
+            name={isLowered ? "Show the pane" : "Hide the pane"}
+            icon={isLowered ? "up" : "down"}
+            press={() => setLowered(!isLowered)}
+          />
+        </span>
+      </div>
+      {(shown ?? passage) && !isWide(state) && <Divider />}
+    </aside>
+  );
+}
+
+interface SwitchProps {
+  readonly pane: Pane;
+  readonly state: PaneState;
+  readonly run: Run;
+}
+
+const ViewSwitch = ({ pane, state, run: { title } }: SwitchProps): JSX.Element => (
+  <div class="pane-switch" role="group" aria-label="Show in the pane">
+    <button type="button" aria-pressed={!showsRun(state)} onClick={pane.follow}>
+      Follow the text
+    </button>
+    <button type="button" class="your-run" title={title} aria-pressed={showsRun(state)} onClick={pane.pin}>
+      {title === undefined ? "Your run" : `Your run: ${title.replace(/:.*/, "")}`}
+    </button>
+  </div>
+);
+
+function statusOf(state: PaneState, passage: Passage | undefined): string {
+  switch (state.kind) {
+    case "following":
+      return "Paused where you left it";
+    case "pinned":
+      return "Stays as you read";
+    case "trying": {
+      const { id, name } = state.run.from ?? {};
+      return `Began at ${name ?? (id === passage?.id ? "this passage" : "another passage")}`;
+    }
+  }
+}
+
+/** Focuses a run that the reader has asked for, so that its keys work, and returns the focus when it is hidden. */
+function useRunFocus(pane: Pane, shown: Run | undefined) {
+  const root = useRef<HTMLElement>(null);
+  const opener = useRef<Element | null>(null);
+  const requests = useStore(pane.requests);
+  const requestsWhileShown = useRef(requests);
+  if (shown) requestsWhileShown.current = requests;
+  const find = (selector: string) => root.current?.querySelector<HTMLElement>(selector);
+  const hadFocus = find(".simulation-beside")?.contains(document.activeElement);
+  useLayoutEffect(() => {
+    if (!shown || requests === 0) return;
+    if (!hadFocus) opener.current = document.activeElement;
+    (find(".player") ?? find(".simulation-beside"))?.focus({ preventScroll: true });
+  }, [requests]);
+  useLayoutEffect(() => {
+    // A reader who has scrolled on needs Space for the text, and not for a button.
+    if (shown || !hadFocus || requests === requestsWhileShown.current) return;
+    if (opener.current instanceof HTMLElement) opener.current.focus({ preventScroll: true });
+    if (document.activeElement === document.body) find(".pane-switch > button")?.focus({ preventScroll: true });
+  }, [shown?.id]);
+  return root;
+}
+
+/** Escape first belongs to a field, a menu or a selection. Returns the function that stops listening. */
+function onFreeEscape(act: () => void): () => void {
+  const listeners = new AbortController();
+  const { signal } = listeners;
+  let isFree = false;
+  // Other listeners close those, so look for them before any has run.
+  const inspect = ({ key, target }: KeyboardEvent): void => {
+    isFree =
+      key === "Escape" &&
+      !isTyping(target) &&
+      getSelection()?.isCollapsed !== false &&
+      document.querySelector(":popover-open") === null;
+  };
+  addEventListener("keydown", inspect, { capture: true, signal });
+  addEventListener("keydown", ({ defaultPrevented }) => isFree && !defaultPrevented && act(), { signal });
+  return () => listeners.abort();
+}

@@ -1,0 +1,68 @@
+// A rule that is crossed out away from the guide. It plays the pair of runs that the guide's own switch would.
+import type { JSX } from "preact";
+import { useMemo } from "preact/hooks";
+import type { Lab } from "../../lab-kit/lab";
+import type { PathStep } from "../../reading/path/path";
+import { type PlacedSwitch, sceneOfRun } from "../../reading/scenes/scene";
+import { useGuideLab } from "../player/guide-lab";
+import { nextProposal, proposalTitle } from "../player/proposals/guesses";
+import { presenterWithVocabulary } from "../player/state/selectors";
+import { Frame } from "../stage/frame";
+import { switchFor } from "../stage/guide-pair";
+import type { SeenFailure, StageProps } from "../stage/showing";
+import { SwitchScene } from "../stage/switch-scene";
+import { Button } from "../ui/button";
+import { withBrokenRule } from "./brief/broken-rules";
+import { guessStore } from "./proposals/guesses";
+import type { StepProps } from "./step-props";
+
+export interface CrossedOutRule {
+  readonly lab: string;
+  readonly id: string;
+  /** What the reader saw when they first crossed it out, which is shown again without a search. */
+  readonly seen?: SeenFailure | undefined;
+}
+
+interface Props extends Pick<StepProps<PathStep>, "path" | "progress" | "update" | "host"> {
+  /** Each new object plays afresh. */
+  readonly rule: CrossedOutRule;
+  /** The id of the vocabulary for a rule that the guide has no words for. */
+  readonly vocabulary: string | undefined;
+  readonly restore: () => void;
+}
+
+export function RulePicture(props: Props): JSX.Element {
+  const { lab, error = "" } = useGuideLab(props.rule.lab, props.path.casts);
+  if (!lab || lab.kind === "study") return <Frame kind="waiting" headline={error} />;
+  return <LoadedRule key={props.rule} {...props} lab={lab} />;
+}
+
+const switchOutsideGuide = ({ lab, id, seen }: CrossedOutRule): PlacedSwitch => ({
+  scene: sceneOfRun({ target: { lab, ...(seen && { run: seen.run }) } }),
+  rule: { lab, id, sentence: "" },
+});
+
+function LoadedRule({ lab, rule, vocabulary, restore, ...props }: Props & { readonly lab: Lab }): JSX.Element {
+  const { path, progress, update, host } = props;
+  const shown = useMemo(() => {
+    const placed = switchFor(path.scenes, lab, rule.id, rule.seen?.sentence);
+    if (placed) return { lab, placed };
+    return { lab: { ...lab, presenter: presenterWithVocabulary(lab, vocabulary) }, placed: switchOutsideGuide(rule) };
+  }, []);
+  const showing = { id: 0, scene: shown.placed.scene, plays: true, isAsking: false };
+  // The reader did not cross out the guide's sentence.
+  const failed: StageProps["failed"] = ({ seen: { harm, run } }) =>
+    update((before) =>
+      withBrokenRule({ ...before, vocabulary: vocabulary ?? before.vocabulary }, { ...rule, seen: { harm, run } }),
+    );
+  const proposal = nextProposal(lab, rule.id, guessStore(progress, update));
+  return (
+    <SwitchScene {...shown} {...{ showing, failed, restore }} scenes={path.scenes} startsWithout>
+      {proposal && (
+        <Button variant="link" class="proposal-offer" onClick={() => host.pane.openLink({ lab: lab.id }, proposal.id)}>
+          {proposalTitle}
+        </Button>
+      )}
+    </SwitchScene>
+  );
+}

@@ -18,9 +18,9 @@ const sessions = [
   { number: 1, simulation: "Stochastic Parrots" },
   { number: 2, simulation: "Paxos: the Synod" },
   { number: 3, simulation: "f4" },
-  { number: 4, simulation: "Clocks" },
+  { number: 4, simulation: "Clocks: Lamport" },
   { number: 5, simulation: "Anti-Entropy Bandits" },
-  { number: 6, simulation: "gRPC" },
+  { number: 6, simulation: "gRPC calls" },
 ] as const;
 
 /** In pixels on the screen. */

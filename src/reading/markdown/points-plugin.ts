@@ -72,11 +72,12 @@ function parsePoint(state: StateBlock, start: number, end: number, silent: boole
     from: column,
     to: column + id.length,
   });
-  const unknownAttributes = [...attributes.keys()].filter((name) => name !== "under" && name !== "by");
+  const unknownAttributes = [...attributes.keys()].filter((name) => !["under", "by", "terms"].includes(name));
   const header: PointHeader = {
     id,
     under,
     by,
+    terms: attributes.get("terms") || undefined,
     unknownAttributes,
     closed: container.closed,
     name: container.name,

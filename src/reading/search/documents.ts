@@ -65,7 +65,7 @@ export interface IndexedSession {
     readonly venue?: string | undefined;
   }[];
   readonly sections: readonly { readonly anchor: string; readonly title: string }[];
-  readonly points: readonly { readonly id: string; readonly text: string }[];
+  readonly points: readonly { readonly id: string; readonly text: string; readonly terms?: string | undefined }[];
 }
 
 export type IndexedPage = Pick<PageWords, "text" | "blocks" | "sideNotes">;
@@ -160,7 +160,11 @@ export function blockDocuments(
   // A heading is found as the title of the text below it, which makes a better excerpt than the heading again.
   const isHeading = ({ title, text: words }: SearchDocument): boolean => title === words;
   const answered = new Set(documents.filter((each) => !isHeading(each)).map(({ title }) => title));
-  return documents.filter((each) => !isHeading(each) || !answered.has(each.title));
+  const listed = documents.filter((each) => !isHeading(each) || !answered.has(each.title));
+  // A point's terms go to its first passage alone, so that they find it once.
+  const firstOf = (point: string) => listed.find(({ place }) => place.kind === "point" && place.part === point);
+  const tags = new Map(session.points.flatMap(({ id, terms }) => (terms ? [[firstOf(id), terms] as const] : [])));
+  return listed.map((each) => ({ ...each, tags: tags.get(each) ?? "" }));
 }
 
 /** Splits a glossary into its entries, because the whole table would match almost any query. */

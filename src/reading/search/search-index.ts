@@ -209,8 +209,8 @@ export class SearchIndex {
     const best = boosted.reduce((highest, { score }) => Math.max(highest, score), 0);
     return boosted.map((candidate) => {
       const { document, group, score, isComplete } = candidate;
-      // The reader's own note comes first if it has all the words.
-      const isOwnMatch = document.place.kind === "note" && isComplete;
+      // The reader's own note comes first if it has all the words, as does a point that the query names.
+      const isOwnMatch = (document.place.kind === "note" && isComplete) || namesPoint(terms, document);
       const context = isOwnMatch ? 1 + topicWeight : topicWeight * (topics.get(group) ?? 0);
       const bonus = isQuestion && (isOwnMatch || subjects.get(group)?.length) ? subjectBonus : 0;
       return { ...candidate, score: score / best + context + bonus };
@@ -242,6 +242,18 @@ export class SearchIndex {
     this.#documents.delete(id);
     this.#index.discard(id);
   }
+}
+
+/** Whether one of a point's key phrases makes up most of the query. */
+function namesPoint(terms: readonly string[], { place, tags }: SearchDocument): boolean {
+  if (place.kind !== "point" || tags === "") return false;
+  return tags.split(",").some((phrase) => {
+    const words = wordsOf(phrase);
+    const isAsked = words.every(
+      ({ parts, compound = "" }) => terms.includes(compound) || parts.every((part) => terms.includes(part)),
+    );
+    return isAsked && 2 * words.flatMap(({ parts }) => parts).length > terms.length;
+  });
 }
 
 /** "Clocks, Spanner" and "Byzantine Faults (PBFT)" are two names each. */

@@ -24,7 +24,7 @@ export function searchableSession(session: Session): IndexedSession {
       return { id: reading.id, title: reading.title, role, authors, year, venue };
     }),
     sections: session.sections.map((section) => ({ anchor: section.anchor, title: section.title })),
-    points: session.points.map((point) => ({ id: point.id, text: point.text })),
+    points: session.points.map((point) => ({ id: point.id, text: point.text, terms: point.terms })),
     steps: stepTexts(session),
   };
 }

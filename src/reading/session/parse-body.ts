@@ -217,7 +217,7 @@ function parsePoint(
     return undefined;
   }
   for (const name of header.unknownAttributes)
-    problems.warn({ line }, `"${name}" is ignored, because a point takes only "under" and "by".`);
+    problems.warn({ line }, `"${name}" is ignored, because a point takes only "under", "by" and "terms".`);
   if (!header.closed) {
     const at = { line: bodyLine + end, from: 0, to: 0 };
     problems.error({ line }, `The point "${header.id}" is not closed. Add a line ":::" below it.`, [
@@ -231,6 +231,7 @@ function parsePoint(
     group: parts.group,
     ...(header.under === undefined ? {} : { under: header.under }),
     ...(header.by === undefined ? {} : { by: header.by }),
+    ...(header.terms === undefined ? {} : { terms: header.terms }),
     text,
     line,
     end: bodyLine + end + (header.closed ? 1 : 0),

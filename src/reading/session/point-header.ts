@@ -1,4 +1,4 @@
-// The opening line of a discussion point: its id and, optionally, its parent point and its author.
+// The opening line of a discussion point: its id and, optionally, its parent point, author and search terms.
 import type { TextRange } from "./problem";
 import type { Session } from "./session";
 
@@ -6,6 +6,7 @@ export interface PointHeader {
   readonly id: string;
   readonly under: string | undefined;
   readonly by: string | undefined;
+  readonly terms: string | undefined;
   readonly unknownAttributes: readonly string[];
   readonly closed: boolean;
   /** The container's name. Anything but "point" is an error. */

@@ -118,7 +118,7 @@ function ReadingCard(props: SessionProps & { readonly reading: Reading; readonly
               : undefined
           }
         >
-          Read your copy here
+          <span data-opens={reading.id}>Read your copy here</span>
         </IconLink>
         <IconLink icon="notes" href={isRecording(reading.kind) ? `#${paperFragmentPrefix}${reading.id}` : undefined}>
           Take notes

@@ -24,6 +24,9 @@ export function showOverview(page: Element, { host, ...props }: OverviewProps): 
     const slot = page.querySelector(`.overview-${name}`);
     if (slot) render(content, slot);
   }
+  // A plan is derived from the PDF, so it shows that the reader has opened their copy.
+  for (const label of page.querySelectorAll<HTMLElement>("[data-opens]"))
+    if (props.progress.plans?.[label.dataset["opens"] ?? ""]) label.textContent = "Continue reading";
   for (const row of page.querySelectorAll<HTMLElement>(".overview [data-question]"))
     Object.assign(row, { onclick: () => host.openQuestion(row.dataset["question"] ?? "") });
 }

@@ -178,7 +178,7 @@ test("a paper without a guide is read from a copy, even one that cannot be store
     await page.keyboard.press("Escape");
     await press(page, "Stop leading");
     await press(page, "Leave");
-    await page.getByRole("link", { name: "Read your copy here" }).click();
+    await page.getByRole("link", { name: "Continue reading" }).click();
   });
 
   await step("the copy's ideas are explained, with the group's own, and a known one stays quiet", async () => {

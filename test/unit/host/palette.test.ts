@@ -1,10 +1,11 @@
-// The command palette lists each paper's main simulation, under the names that readers know.
+// The command palette lists each paper's main simulation and those of Summer 2021, under the names that readers know.
 import { describe, expect, it } from "vitest";
 import strings from "../../../package.nls.json";
 import { allSessions } from "../../../src/host/library/catalogue";
 import { labRows, rowMatches } from "../../../src/host/library/session-picks";
 import { builtInLabs } from "../../../src/host/library/simulations/known-labs";
 import { papersSimulatedBy } from "../../../src/host/library/simulations/paper-names";
+import { withoutParts } from "../../../src/lab-kit/charts/study-parts";
 import { shippedCatalogue } from "./shipped-catalogue";
 
 const prefix = "command.runSimulation.";
@@ -23,16 +24,30 @@ function sidebarNames(lab: string): readonly string[] {
   );
 }
 
+const summer = shippedCatalogue()
+  .find(({ name }) => name === "summer-2021")!
+  .sessions.flatMap(({ labs }) => withoutParts(labs));
+
 describe("the palette", () => {
-  it("lists the main simulation of every paper in the sidebar, and no other", () => {
-    const main = builtInLabs.map(({ id }) => id).filter((id) => sidebarNames(id).length > 0);
+  it.each(summer)("finds $id by the name that the sidebar shows", ({ id, title }) => {
+    expect(listed.find((lab) => lab.id === id)?.title.toLowerCase()).toContain(title.toLowerCase());
+  });
+
+  it("lists the main simulation of every paper in the sidebar, those of Summer 2021, and no other", () => {
+    const main = builtInLabs
+      .map(({ id }) => id)
+      .filter((id) => sidebarNames(id).length > 0 || summer.some((lab) => lab.id === id));
     expect(listed.map(({ id }) => id).toSorted()).toEqual(main.toSorted());
   });
 
-  it.each(listed)("starts the title of $id with its paper's name", ({ id, title }) => {
-    const [names = ""] = title.split(":");
-    for (const name of names.split(" and ")) expect(sidebarNames(id).join("\n")).toContain(name);
-  });
+  it.each(listed.filter(({ id }) => sidebarNames(id).length > 0))(
+    "starts the title of $id with its paper's name or its own",
+    ({ id, title }) => {
+      const [names = ""] = title.split(":");
+      for (const name of names.split(" and "))
+        expect([...sidebarNames(id), builtInLabs.find((lab) => lab.id === id)?.title].join("\n")).toContain(name);
+    },
+  );
 
   it.each([
     ["parrot", "parrots"],
@@ -60,6 +75,6 @@ describe("Run Simulation…", () => {
   });
 
   it.each(listed)("finds $id by the name that the palette gives it", ({ id, title }) => {
-    expect(found(title.replace(/:.*| and /g, " "))).toContain(id);
+    expect(found(title.replace(/:.*| and /g, " "))).toContain(builtInLabs.find((lab) => lab.id === id)?.partOf ?? id);
   });
 });

@@ -1,0 +1,96 @@
+// The sidebar shows each paper's progress, so it must not outlive a change to it.
+import { readFileSync } from "node:fs";
+import { expect, it, vi } from "vitest";
+import { makeRoom } from "../../../src/host/panels/session/make-room";
+import { nodeId, type SidebarNode } from "../../../src/host/trees/session-nodes";
+import { stepsOfReading } from "../../../src/reading/path/outline";
+import { pathNotStarted, withStepDone, withStepOpen } from "../../../src/reading/path/progress";
+import { commands, EventEmitter } from "../../stand-in/vscode";
+import { uriOf } from "../../stand-in/window";
+import { noteSaying, offer, openClub, sessionFile } from "./club";
+
+vi.mock("vscode", () => import("../../stand-in/vscode"));
+
+it("refreshes the sessions tree when progress changes", async () => {
+  const { services, settle } = await openClub();
+  await services.sessionsTree.getChildren();
+  await settle();
+  const refreshed = vi.fn();
+  services.sessionsTree.onDidChangeTreeData(refreshed);
+  services.paperProgress.refresh();
+  expect(refreshed).toHaveBeenCalled();
+});
+
+async function openPaxos() {
+  const { services, settle } = await openClub({
+    files: { [sessionFile]: readFileSync("sessions/summer-2021/2-part-time-parliament.md", "utf8") },
+  });
+  const entry = (await services.library.session("spring/s2"))!;
+  const node: SidebarNode = { kind: "session", entry };
+  const rows = async () => {
+    await settle();
+    return (await services.sessionsTree.getChildren(node)).map((each) => services.sessionsTree.getTreeItem(each));
+  };
+  const goTo = (step: string): void => services.sessions.changePath(entry, (before) => withStepOpen(before, step));
+  return { ...services, settle, entry, node, rows, goTo, reading: entry.session.readings[0]!.id };
+}
+
+it("keeps each part's progress while the reader looks at the others", async () => {
+  const { entry, rows, goTo, reading, progress, sessions, notes } = await openPaxos();
+  const parts = async () => (await rows()).slice(0, 4).map(({ label, description }) => `${label}: ${description}`);
+  const [first, second] = stepsOfReading(entry.session, pathNotStarted, reading);
+  progress.reached(entry.uri, { block: 9, offset: 0 });
+  for (const step of ["guide", "discuss", first!.id]) {
+    goTo(step);
+    expect(await parts()).toEqual([
+      "Guide: in progress",
+      "Paper: The part-time parliament",
+      "Discussion: 9 points",
+      "Notes: ",
+    ]);
+  }
+  sessions.changePath(entry, (before) => withStepDone(before, first!.id));
+  goTo(second!.id);
+  goTo("ready");
+  await notes.addTo(entry, notes.destinationOf(entry), [{ ...noteSaying("Tea."), created: "", modified: "" }]);
+  expect(await parts()).toMatchObject({ 1: "Paper: at §2.1 · The part-time parliament", 3: "Notes: 1 written" });
+});
+
+it("offers to detach a PDF only while one is attached", async () => {
+  const { entry, rows, reading, paperFiles } = await openPaxos();
+  for (const file of [undefined, uriOf(offer), undefined]) {
+    await paperFiles.attach(entry, reading, file);
+    expect((await rows())[1]?.contextValue).toBe(file ? "reading.attached" : "reading");
+  }
+});
+
+it("selects the part on screen, but never unfolds a session to do so", async () => {
+  const { entry, node, rows, goTo, settle, sessionsTree } = await openPaxos();
+  const selected: string[] = [];
+  const folded = new EventEmitter<{ element: SidebarNode }>();
+  sessionsTree.selection.connect({
+    visible: true,
+    selection: [],
+    onDidCollapseElement: folded.event,
+    onDidExpandElement: new EventEmitter().event,
+    reveal: async (row: SidebarNode) => selected.push(nodeId(row).replace(/.*\//, "")),
+  } as never);
+  sessionsTree.selection.follow(entry, undefined);
+  for (const step of ["guide", "discuss", "ready"]) {
+    if (step === "ready") folded.fire({ element: node });
+    goTo(step);
+    await rows();
+    await settle();
+  }
+  expect(selected).toEqual(["guide", "check"]);
+});
+
+it("closes only the secondary side bar, and not again after a restart", async () => {
+  const { services } = await openClub();
+  const executed = vi.spyOn(commands, "executeCommand");
+  await makeRoom(services.context.globalState);
+  await makeRoom(services.context.globalState);
+  expect(executed.mock.calls.filter(([id]) => id.startsWith("workbench"))).toEqual([
+    ["workbench.action.closeAuxiliaryBar"],
+  ]);
+});

@@ -157,3 +157,24 @@ describe("under a proposal", () => {
     expect(kinds(promised.receive("A", begin(1)).receive("Γ", nextBallot(3)))).toEqual(["LastVote"]);
   });
 });
+
+it.each([4, 5])("among %i servers, each phase needs three different ones", (priests) => {
+  const trying = asked(priest("A", { priests })).receive("B", lastVote(1));
+  const polling = trying.receive("B", lastVote(1)).receive("Γ", lastVote(1));
+  const short = polling.receive("B", voted(1));
+  const done = short.receive("B", voted(1)).receive("Γ", voted(1));
+  expect([trying, polling, short, done].map(kinds)).toEqual([[], ["BeginBallot"], [], ["Success"]]);
+});
+
+it("a recorded outcome is never overwritten", () => {
+  expect(
+    priest("B").receive("A", { type: "Success", decree: "α" }).receive("Γ", { type: "Success", decree: "β" }).state
+      .ledger.outcome,
+  ).toBe("α");
+});
+
+it("a late request does not lower a promise", () => {
+  const promised = priest("B").receive("Γ", nextBallot(6));
+  for (const late of [nextBallot(4), begin(4)])
+    expect(promised.receive("A", late).state.ledger).toEqual(promised.state.ledger);
+});

@@ -389,3 +389,81 @@ describe("the client", () => {
     expect(waiting.receive("S1", redirect(1, null)).isIgnored).toBe(true);
   });
 });
+
+describe.each([4, 5])("among %i servers, three different ones are needed", (servers) => {
+  function afterTwoAndThree(server: Node, message: Message): readonly Node[] {
+    const short = server.receive("S2", message);
+    return [short, short.receive("S2", message), short.receive("S3", message)];
+  }
+  const roleOf = (server: Node): string => serverOf(server).role;
+
+  it("to win an election", () =>
+    expect(afterTwoAndThree(node("S1", { servers }).fire(timers.election), vote(1)).map(roleOf)).toEqual([
+      "candidate",
+      "candidate",
+      "leader",
+    ]));
+
+  it("to win a pre-vote", () => {
+    const asking = node("S1", { servers, preVote: true }).fire(timers.election);
+    expect(
+      afterTwoAndThree(asking, { type: "PreVoteReply", term: 1, granted: true }).map(
+        (each) => serverOf(each).currentTerm,
+      ),
+    ).toEqual([0, 0, 1]);
+  });
+
+  it("to commit an entry", () =>
+    expect(afterTwoAndThree(write(leader([], { servers })), appended(2, 1)).map(committed)).toEqual([0, 0, 1]));
+
+  it("to confirm a read", () => {
+    const reading = leader([2], { servers })
+      .having({ executed: logOf(2) })
+      .request({ type: "read" });
+    expect(afterTwoAndThree(reading, appended(2, 1, { read: 1 })).map(({ recorded }) => recorded.length)).toEqual([
+      0, 0, 1,
+    ]);
+  });
+
+  it("to stay in office under CheckQuorum", () => {
+    const answered = afterTwoAndThree(leader([], { servers, checkQuorum: true }), appended(2, 0));
+    expect(answered.map((each) => roleOf(each.fire(timers.quorum)))).toEqual(["follower", "follower", "leader"]);
+  });
+});
+
+it("a joint configuration needs a majority of the old three servers and of the new five", () => {
+  const growing = leader([], { servers: 5, members: 3 }).request({ type: "grow" });
+  const commits = (ids: string[]): number =>
+    committed(ids.reduce((server, id) => server.receive(id, appended(2, 1)), growing));
+  expect([["S2"], ["S4", "S5"], ["S2", "S4"]].map(commits)).toEqual([0, 0, 1]);
+});
+
+it("a command that is in the log twice is executed once, and a follower answers no client", () => {
+  const entries = [1, 1, 2].map((serial) => ({ term: 2, command: `${serial}`, serial }));
+  const server = follower([], { clientCommands: 2 }).receive("S1", append(2, { entries, commit: 3 }));
+  expect(serverOf(server).executed.map(({ skipped }) => skipped)).toEqual([undefined, true, undefined]);
+  expect(server.sent).toMatchObject([{ type: "Appended" }]);
+  expect(server.receive("C", { type: "ClientRequest", serial: 3 }).sent).toMatchObject([
+    { type: "NotLeader", leader: "S1" },
+  ]);
+  expect(write(server).isIgnored).toBe(true);
+});
+
+it("an earlier term's entry is not committed just because the leader has appended its own", () => {
+  expect([1, 2].map((index) => committed(write(leader([1])).receive("S2", appended(2, index))))).toEqual([0, 2]);
+});
+
+it("a later term that wins no vote does not delay a follower's election", () =>
+  expect(follower([2]).receive("S3", askVote(3)).timers).toEqual({}));
+
+it("a new leader announces itself at once, with a no-op if the settings ask for one", () => {
+  expect([false, true].map((noop) => leader([], { servers: 5, noop }).sent[0])).toMatchObject([
+    { entries: [] },
+    { entries: [{ term: 2, command: "" }] },
+  ]);
+});
+
+it("only a sticky server in contact with a leader ignores a later candidate", () => {
+  const voters = [follower([], { sticky: true }), leader([]), leader([], { sticky: true })];
+  expect(voters.map((server) => server.receive("S3", askVote(3)).isIgnored)).toEqual([false, false, true]);
+});

@@ -330,3 +330,23 @@ it("a replica offers what its role allows, while it is free and within the limit
   expect(offered(replica("A2").request({ type: "lead" }))).toEqual(["read"]);
   for (const id of ["A1", "A2"]) expect(offered(replica(id).having({ done: spent }))).toEqual([]);
 });
+
+describe.each([4, 5])("among %i replicas, three different ones are needed", (machines) => {
+  function afterTwoAndThree(node: Node): readonly Node[] {
+    const reply = replica("A3", { machines })
+      .at(2 * LEASE)
+      .receive(node.state.vote!.to, node.sent[0]!).sent[0]!;
+    const short = node.receive("A3", reply);
+    return [short, short.receive("A3", reply), short.receive("A4", reply)];
+  }
+
+  it("to grant a lease", () => {
+    const candidate = replica("A2", { machines }).at(afterLease).request({ type: "lead" });
+    expect(afterTwoAndThree(candidate).map(({ state }) => state.lease !== null)).toEqual([false, false, true]);
+  });
+
+  it("to commit a write", () => {
+    const writing = replica("A1", { machines }, "wait").request({ type: "write", groups: "A" });
+    expect(afterTwoAndThree(writing).map((node) => outputs(node).length)).toEqual([0, 0, 1]);
+  });
+});

@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { DomUtils, parseDocument } from "htmlparser2";
-import { afterAll, beforeAll, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { knownPapers } from "../../../src/reading/papers/known-papers";
 import { composePage } from "../../../src/reading/path/compose-page";
 import { outlineSteps } from "../../../src/reading/path/outline";
@@ -32,47 +32,71 @@ const pathIn = (html: string): FullPath =>
     DomUtils.findOne(({ attribs }) => "data-path" in attribs, parseDocument(html).children)!.attribs["data-path"]!,
   );
 
-it.each(knownPapers.map((paper, at) => ({ ...paper, entry: entries[at]! })))(
-  "a session on $id leads to that paper alone, and is the same everywhere",
+describe.each(knownPapers.map((paper, at) => ({ ...paper, entry: entries[at]! })))(
+  "a session on $id",
   ({ id, title, labs, guide, entry }) => {
-    const editor = entry.page();
-    const site = readFileSync(join(out, `sessions/club/${entry.session.id}.html`), "utf8");
-    const page = composePage(pathIn(editor), {});
-    expect(composePage(pathIn(site), {})).toEqual(page);
-    expect(outlineSteps(entry.session, {})).toMatchObject(
-      page.steps.map((step) => ({ id: step.id, minutes: step.minutes })),
-    );
-    expect(site).toMatch(/href="#\/path">.{0,250}Start the session/);
-    expect(page.meeting).toContain("2099");
-    expect(page.topics[0]).toMatchObject({ source: "members", questions: [{ text: memberQuestion }] });
-
     const { plan, link, pdf } =
       shippedGuides.find((each) => each.id === guide.session)?.readings.find((reading) => reading.id === id) ?? {};
-    const data: SessionData = JSON.parse(
-      DomUtils.textContent(DomUtils.getElementById(siteDataId, parseDocument(site))!),
-    );
-    expect(page.readings.map((reading) => [reading.title, reading.link])).toEqual([[title, link]]);
-    expect(data.paperUrls[`${entry.session.id}/r1`]).toBe(pdf ?? link);
-    expect(page.readings[0]!.steps.map((step) => step.title)).toEqual(plan?.map((step) => step.title) ?? [undefined]);
-    // A citation that names no session opens this session's paper.
-    expect(JSON.stringify(page)).not.toMatch(/data-paper=\\"(?!r1)[\w-]+\\"(?! data-session)/);
-    const simulations = page.steps.flatMap((step) =>
-      step.part === "guide" && step.lesson ? [step.lesson.target.lab] : [],
-    );
-    const ofOthers = knownPapers
-      .filter((other) => other.hasGuide)
-      .flatMap((other) => other.labs)
-      .filter((lab) => !labs.includes(lab));
-    expect(page.picture === undefined).toBe(labs.length === 0);
-    for (const lab of [...(page.picture ? [page.picture.lab] : []), ...simulations]) {
-      expect(ofOthers).not.toContain(lab);
-      expect(readFileSync(join(out, `simulations/${lab}.html`), "utf8")).toContain(lab);
+    function readPages() {
+      const editor = entry.page();
+      const site = readFileSync(join(out, `sessions/club/${entry.session.id}.html`), "utf8");
+      const page = composePage(pathIn(editor), {});
+      const data: SessionData = JSON.parse(
+        DomUtils.textContent(DomUtils.getElementById(siteDataId, parseDocument(site))!),
+      );
+      const simulations = page.steps.flatMap((step) =>
+        step.part === "guide" && step.lesson ? [step.lesson.target.lab] : [],
+      );
+      return { editor, site, page, data, simulations };
     }
+    let pages: ReturnType<typeof readPages>;
+    beforeAll(() => void (pages = readPages()));
 
-    const isRelated = plan === undefined;
-    for (const html of [editor, site]) expect(html.includes("comes from the guide to a related paper")).toBe(isRelated);
-    expect(page.steps.some((step) => step.part === "check" && step.standard)).toBe(isRelated);
-    if (isRelated) expect([...simulations, ...page.suggestions, ...page.recapHtml, ...page.words]).toEqual([]);
+    it("has the same path in the editor, its sidebar and the website", () => {
+      const { site, page } = pages;
+      expect(composePage(pathIn(site), {})).toEqual(page);
+      expect(outlineSteps(entry.session, {})).toMatchObject(
+        page.steps.map((step) => ({ id: step.id, minutes: step.minutes })),
+      );
+      expect(site).toMatch(/href="#\/path">.{0,250}Start the session/);
+    });
+
+    it("keeps the group's date and questions", () => {
+      const { page } = pages;
+      expect(page.meeting).toContain("2099");
+      expect(page.topics[0]).toMatchObject({ source: "members", questions: [{ text: memberQuestion }] });
+    });
+
+    it("leads to that paper alone, with its guide's plan", () => {
+      const { page, data } = pages;
+      expect(page.readings.map((reading) => [reading.title, reading.link])).toEqual([[title, link]]);
+      expect(data.paperUrls[`${entry.session.id}/r1`]).toBe(pdf ?? link);
+      expect(page.readings[0]!.steps.map((step) => step.title)).toEqual(plan?.map((step) => step.title) ?? [undefined]);
+      // A citation that names no session opens this session's paper.
+      expect(JSON.stringify(page)).not.toMatch(/data-paper=\\"(?!r1)[\w-]+\\"(?! data-session)/);
+    });
+
+    it("shows no other paper's simulation", () => {
+      const { page, simulations } = pages;
+      const ofOthers = knownPapers
+        .filter((other) => other.hasGuide)
+        .flatMap((other) => other.labs)
+        .filter((lab) => !labs.includes(lab));
+      expect(page.picture === undefined).toBe(labs.length === 0);
+      for (const lab of [...(page.picture ? [page.picture.lab] : []), ...simulations]) {
+        expect(ofOthers).not.toContain(lab);
+        expect(readFileSync(join(out, `simulations/${lab}.html`), "utf8")).toContain(lab);
+      }
+    });
+
+    it("says so if its guide is a related paper's, and then borrows no lesson", () => {
+      const { editor, site, page, simulations } = pages;
+      const isRelated = plan === undefined;
+      for (const html of [editor, site])
+        expect(html.includes("comes from the guide to a related paper")).toBe(isRelated);
+      expect(page.steps.some((step) => step.part === "check" && step.standard)).toBe(isRelated);
+      if (isRelated) expect([...simulations, ...page.suggestions, ...page.recapHtml, ...page.words]).toEqual([]);
+    });
   },
 );
 

@@ -1,7 +1,8 @@
 // What the schedule, a session's page and the built-in guides show on a group's website.
 import { cpSync, mkdirSync, readFileSync, rmSync, symlinkSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it, onTestFinished } from "vitest";
+import { DomUtils, parseDocument } from "htmlparser2";
+import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readSeason } from "../../../src/reading/typesetting";
 import { brandColours, contrast } from "../../../src/site/brand";
 import { withoutMeetings } from "../../../src/site/public-season";
@@ -21,6 +22,9 @@ interface Sources {
   readonly guides?: string;
 }
 
+const roots: string[] = [];
+afterAll(() => roots.forEach((root) => rmSync(root, { recursive: true })));
+
 /** Publishes a season, and returns a function that reads the site's files. */
 async function publish({
   sessions,
@@ -29,7 +33,7 @@ async function publish({
   guides,
 }: Sources): Promise<(path: string) => string> {
   const { root, out, write } = siteProject();
-  onTestFinished(() => rmSync(root, { recursive: true }));
+  roots.push(root);
   const installation = join(root, "installation");
   mkdirSync(installation);
   symlinkSync(join(projectRoot, "dist"), join(installation, "dist"), "junction");
@@ -50,61 +54,111 @@ const reading = (
 ): string => `\n  - { id: ${id}, role: ${role}, kind: paper, title: "${title}", authors: []${link} }`;
 const topic = "title: Topic\nreadings: []";
 
-/** Returns the text of each element that `pattern` captures. */
-const texts = (html: string, pattern: RegExp): string[] =>
-  [...html.matchAll(pattern)].map(([, inner = ""]) => inner.replaceAll(/<[^>]+>/g, ""));
+let library: ReturnType<typeof publish> | undefined;
+const publishLibrary = () =>
+  (library ??= publish({ sessions: [[topic]], guides: "summer-2021", seasonFields: "library: all\n" }));
 
-const rowsOf = (index: string): string[] =>
-  /<ol class="card site-schedule">([^]*?)<\/ol>/.exec(index)?.[1]?.split("</li>").slice(0, -1) ?? [];
-const linksOf = (html: string): Record<string, string> =>
-  Object.fromEntries([...html.matchAll(/class="to-(\w+)" href="([^"]*)"/g)].map(([, name, url]) => [name, url]));
-const wordsOf = (html: string): string =>
-  html
-    .replaceAll(/(?:<[^>]+>\s*)+/g, " ")
-    .replaceAll(/ +/g, " ")
+type Element = ReturnType<typeof DomUtils.findAll>[number];
+
+const hasClass = ({ attribs }: Element, name: string): boolean => attribs["class"]?.split(" ").includes(name) ?? false;
+
+/** Finds elements by a tag's name, or by ".class". */
+const select = (within: string | Element, selector: string): Element[] =>
+  DomUtils.findAll(
+    (element) => (selector.startsWith(".") ? hasClass(element, selector.slice(1)) : element.name === selector),
+    (typeof within === "string" ? parseDocument(within) : within).children,
+  );
+const texts = (html: string, selector: string): string[] => select(html, selector).map(DomUtils.textContent);
+const anchorsIn = (within: string | Element) =>
+  select(within, "a").map((link) => ({ text: DomUtils.textContent(link), href: link.attribs["href"] }));
+const previewOf = (html: string, name: string): string | undefined =>
+  select(html, "meta").find(({ attribs }) => attribs["property"] === `og:${name}`)?.attribs["content"];
+
+const rowsOf = (index: string): Element[] => select(select(index, ".site-schedule")[0]!, "li");
+const linksOf = (row: Element): Record<string, string | undefined> =>
+  Object.fromEntries(
+    select(row, "a").flatMap(({ attribs }) =>
+      attribs["class"]?.startsWith("to-") ? [[attribs["class"].slice(3), attribs["href"]]] : [],
+    ),
+  );
+const wordsOf = (row: Element): string =>
+  DomUtils.filter(({ type }) => type === "text", row)
+    .map(DomUtils.textContent)
+    .join(" ")
+    .replaceAll(/[ \n]+/g, " ")
     .trim();
 
-it("a row links to the paper, guide, simulation, slides, recording and minutes, as far as they exist", async () => {
-  const read = await publish({
-    guides: "summer-2021",
-    seasonFields: "ask: club@example.org\nsite: https://club.example\n",
-    sessions: [
-      [
-        `title: Paxos\nslides: https://slides.example/1\nrecording: https://video.example/1\nreadings:${reading("a", "The Part-Time Parliament", "primary", "")}`,
-        "## Plan\n\nRead.\n\n## Minutes\n\n- We agreed.\n\n## Afterwards\n\nPizza.\n",
+describe("in a season with a past meeting, a choice of papers and an open slot", () => {
+  let read: (path: string) => string;
+  beforeAll(async () => {
+    read = await publish({
+      guides: "summer-2021",
+      seasonFields: "ask: club@example.org\nsite: https://club.example\n",
+      sessions: [
+        [
+          `title: Paxos\nslides: https://slides.example/1\nrecording: https://video.example/1\nreadings:${reading("a", "The Part-Time Parliament", "primary", "")}`,
+          "## Plan\n\nRead.\n\n## Minutes\n\n- We agreed.\n\n## Afterwards\n\nPizza.\n",
+        ],
+        [`title: Storage\nreadings:${reading("b", "Disks <b>")}${reading("c", "Drums", "related")}`, "## Minutes\n"],
+        [`title: Time\nreadings:${reading("d", "Spanner", "choose-one")}${reading("e", "Days", "choose-one")}`],
+        ["title: Open slot\nopenSlot: true\nreadings: []"],
       ],
-      [`title: Storage\nreadings:${reading("b", "Disks <b>")}${reading("c", "Drums", "related")}`, "## Minutes\n"],
-      [`title: Time\nreadings:${reading("d", "Spanner", "choose-one")}${reading("e", "Days", "choose-one")}`],
-      ["title: Open slot\nopenSlot: true\nreadings: []"],
-    ],
+    });
   });
-  const [paxos = "", storage = "", time = "", open = ""] = rowsOf(read("index.html"));
-  expect(linksOf(paxos)).toEqual({
-    paper: expect.stringMatching(/^https:.*lamport-paxos\.pdf$/),
-    guide: "guides/summer-2021/s2.html",
-    simulation: "simulations/paxos.html",
-    slides: "https://slides.example/1",
-    recording: "https://video.example/1",
-    minutes: "sessions/club/s1.html#section-minutes",
+  const row = (at: number): Element => rowsOf(read("index.html"))[at]!;
+
+  it("a row links to the paper, guide, simulation, slides, recording and minutes, as far as they exist", () => {
+    expect(linksOf(row(0))).toEqual({
+      paper: expect.stringMatching(/^https:.*lamport-paxos\.pdf$/),
+      guide: "guides/summer-2021/s2.html",
+      simulation: "simulations/paxos.html",
+      slides: "https://slides.example/1",
+      recording: "https://video.example/1",
+      minutes: "sessions/club/s1.html#section-minutes",
+    });
+    expect(linksOf(row(1))).toEqual({ paper: "https://papers.example/b" });
   });
-  expect(linksOf(storage)).toEqual({ paper: "https://papers.example/b" });
-  expect(wordsOf(storage)).toBe("Storage Disks &lt;b> Related: Drums Paper");
-  expect(wordsOf(time)).toBe("Time “Spanner” or “Days” Papers Guide Simulation");
-  expect(open).toMatch(/href="mailto:club@example\.org[^>]*>Offer to lead/);
 
-  const after = read("sessions/club/s1.html");
-  const before = read("sessions/club/s3.html");
-  const headings = (page: string): string => texts(page, /<h2[^>]*>(.*?)<\/h2>/g).join("; ");
-  expect(headings(after)).toMatch(/^Minutes; Plan; Afterwards; .*; Missed it\?$/);
-  expect(headings(before)).toMatch(/^Read one of these; See it run; Agenda; .*; More about time$/);
-  expect(before.match(/From the guide/g), "an empty agenda borrows the guide's questions").toHaveLength(5);
-  expect(texts(before, /href="([^"]*)">Would this work\? A show of hands/g)).toEqual(["#/meeting"]);
-  expect(read("guides/summer-2021/s4.html")).toContain('data-session="https://club.example/sessions/club/s3.html"');
-  expect(read("search.json")).toContain("We agreed.");
+  it("a row names its readings", () => {
+    expect(wordsOf(row(1))).toBe("Storage Disks <b> Related: Drums Paper");
+    expect(wordsOf(row(2))).toBe("Time “Spanner” or “Days” Papers Guide Simulation");
+  });
 
-  expect(after).toContain('property="og:url" content="https://club.example/sessions/club/s1.html"');
-  const [picture = ""] = texts(after, /property="og:image" content="https:\/\/club\.example\/([^"]*paxos\.png)"/g);
-  expect(read(picture)).toMatch(/^.PNG/);
+  it("the open slot invites a leader", () => {
+    expect(anchorsIn(row(3)).find(({ text }) => text.startsWith("Offer to lead"))?.href).toMatch(
+      /^mailto:club@example\.org/,
+    );
+  });
+
+  it("a page starts with its minutes after the meeting, and with its readings before", () => {
+    const headings = (id: string): string => texts(read(`sessions/club/${id}.html`), "h2").join("; ");
+    expect(headings("s1")).toMatch(/^Minutes; Plan; Afterwards; .*; Missed it\?$/);
+    expect(headings("s3")).toMatch(/^Read one of these; See it run; Agenda; .*; More about time$/);
+  });
+
+  it("an empty agenda borrows the guide's questions and its show of hands", () => {
+    const page = read("sessions/club/s3.html");
+    expect(page.match(/From the guide/g)).toHaveLength(5);
+    expect(anchorsIn(page).filter(({ text }) => text.startsWith("Would this work? A show of hands"))).toMatchObject([
+      { href: "#/meeting" },
+    ]);
+  });
+
+  it("a guide leads back to the session that reads its paper", () => {
+    expect(read("guides/summer-2021/s4.html")).toContain('data-session="https://club.example/sessions/club/s3.html"');
+  });
+
+  it("the minutes can be searched", () => {
+    expect(read("search.json")).toContain("We agreed.");
+  });
+
+  it("a link's preview has the page's address and its simulation's picture", () => {
+    const page = read("sessions/club/s1.html");
+    expect(previewOf(page, "url")).toBe("https://club.example/sessions/club/s1.html");
+    const picture = previewOf(page, "image")!;
+    expect(picture).toMatch(/^https:\/\/club\.example\/.*paxos\.png$/);
+    expect(read(new URL(picture).pathname)).toMatch(/^.PNG/);
+  });
 });
 
 it("the schedule shows the season's days off between the meetings around them", async () => {
@@ -114,7 +168,7 @@ it("the schedule shows the season's days off between the meetings around them", 
   });
   expect(rowsOf(read("index.html")).map(wordsOf)).toEqual([
     "Mar 16 Topic",
-    "Mar 23 No meeting (spring &amp; break)",
+    "Mar 23 No meeting (spring & break)",
     "Mar 30 Topic",
     "Apr 6 Topic",
     "12–23 April: holidays",
@@ -140,7 +194,8 @@ it("the schedule stays true after a cancellation, weeks off, trial minutes and t
     "Apr 7 Topic Tuesday 6:00 PM London",
     "Apr 14 No meeting",
   ]);
-  expect(texts(read("index.html"), /Next meeting<\/p><h2>(.*?)<\/h2>/g)).toEqual(["Tried", "Topic"]);
+  const kickers = select(read("index.html"), "p").filter((each) => DomUtils.textContent(each) === "Next meeting");
+  expect(kickers.map(({ next }) => DomUtils.textContent(next!))).toEqual(["Tried", "Topic"]);
   const says = (id: string) => read(`sessions/club/${id}.html`).match(/is cancelled|Met on|Add to calendar|id="ask"/g);
   expect([says("s1"), says("s2")]).toEqual([["is cancelled"], ["Add to calendar", 'id="ask"']]);
   expect(
@@ -175,11 +230,11 @@ it("a guide keeps nothing of its meeting", () => {
 });
 
 it("the library and the gallery have the editor's topics", async () => {
-  const read = await publish({ sessions: [[topic]], guides: "summer-2021", seasonFields: "library: all\n" });
+  const read = await publishLibrary();
   const titles = listedTopics.map(({ title }) => title);
-  expect(texts(read("simulations.html"), /<h2[^>]*>([^]*?)<\/h2>/g)).toEqual([...titles, "Building blocks"]);
+  expect(texts(read("simulations.html"), "h2")).toEqual([...titles, "Building blocks"]);
   // No session of Summer 2021 is listed under Replication, and its closing article has no topic.
-  expect(texts(read("guides.html"), /<h2[^>]*>([^]*?)<\/h2>/g)).toEqual([
+  expect(texts(read("guides.html"), "h2")).toEqual([
     ...titles.filter((title) => title !== "Replication"),
     "More guides",
   ]);
@@ -197,9 +252,9 @@ it("any accent is legible on the pages and cards of both themes", () => {
 });
 
 it("a shipped session appears as a guide, without its meeting or number", async () => {
-  const read = await publish({ sessions: [[topic]], guides: "summer-2021", seasonFields: "library: all\n" });
+  const read = await publishLibrary();
   const guide = read("guides/summer-2021/s4.html");
-  expect(texts(guide, /<p class="(?:kicker|when)">([^]*?)<\/p>/g)).toEqual(["Guide"]);
+  expect([...texts(guide, ".kicker"), ...texts(guide, ".when")]).toEqual(["Guide"]);
   // This site publishes only one season of guides, so the advice cannot link to the others.
   expect(guide).toMatch(/Contents[^]*Read next.*<span>Distributed Snapshots<\/span>/);
   expect(read("search.json")).not.toContain('"season":"Summer 2021"');
@@ -235,12 +290,16 @@ it.each([
     sessions: [[`${topic}\nmeeting: 2099-03-06\nmovedFrom: 2099-03-05`]],
   });
   const page = read("sessions/club/s1.html");
-  expect(texts(page, /<a[^>]* href="https:\/\/meet.example\/abc">([^]*?)<\/a>/g)).toEqual(buttons);
+  expect(
+    anchorsIn(page)
+      .filter(({ href }) => href === "https://meet.example/abc")
+      .map(({ text }) => text),
+  ).toEqual(buttons);
   expect(read("index.html")).toContain("Moved from Thursday, March 5");
 });
 
 it("draws a built-in guide's first picture before any script has run", async () => {
-  const read = await publish({ sessions: [[topic]], guides: "summer-2021", seasonFields: "library: all\n" });
+  const read = await publishLibrary();
   for (const path of ["guides/summer-2021/s1.html", "guides/summer-2021/s3.html"])
     expect(/scene-cover.*?class="stage-caption"/s.exec(read(path))?.[0], path).toContain("<svg");
 });

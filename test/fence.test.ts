@@ -3,7 +3,7 @@ import { posix } from "node:path";
 import { describe, expect, it } from "vitest";
 import { boundaryFiles, deprecation, isCompatibilityModule, isPublicContract, releaseHistory } from "./compatibility";
 import { folderOrder, layerOf, layers, packages, pure } from "./layers";
-import { importsOf, readSources, target } from "./source-files";
+import { readSources, target } from "./source-files";
 
 interface Ban {
   readonly layers: readonly string[];
@@ -57,7 +57,7 @@ describe("architecture rules", () => {
   it("restrict each layer to its allowed layers and packages", () => {
     const data: Record<string, string> = { host: "package.nls.json", reading: "sessions/topics.json" };
     const crossings = sources.flatMap((source) =>
-      importsOf(source).flatMap((to) => {
+      source.imports.flatMap((to) => {
         if (!to.startsWith("."))
           return (packages[source.layer] ?? []).some((allowed) => allowed.test(to))
             ? []
@@ -78,7 +78,7 @@ describe("architecture rules", () => {
     const files = sources.filter((source) => source.layer === layer && !source.path.endsWith(".d.ts"));
     expect(files.map(({ path }) => path).filter((path) => rank(path) < 0)).toEqual([]);
     const crossings = files.flatMap((source) =>
-      importsOf(source)
+      source.imports
         .map((to) => target(source, to))
         .filter((to) => layerOf(to) === layer && rank(to) > rank(source.path))
         .map((to) => `${source.path} imports ${to}`),
@@ -90,7 +90,7 @@ describe("architecture rules", () => {
     const crossings = sources
       .filter(({ layer }) => layer === "host")
       .flatMap((source) =>
-        importsOf(source)
+        source.imports
           .filter((to) => target(source, to).startsWith("src/labs/protocols/"))
           .map((to) => `${source.path} imports ${to}`),
       );
@@ -103,7 +103,7 @@ describe("architecture rules", () => {
     const crossings = sources
       .filter(({ path }) => folders.has(posix.dirname(path)))
       .flatMap((source) =>
-        importsOf(source)
+        source.imports
           .filter((to) => !/^(\.\.\/lab-kit|\.\/[\w-]+)$/.test(to))
           .map((to) => `${source.path} imports ${to}`),
       );
@@ -116,7 +116,7 @@ describe("architecture rules", () => {
     const crossings = sources
       .filter(({ path }) => !isCompat(path))
       .flatMap((source) =>
-        importsOf(source)
+        source.imports
           .filter((to) => isCompat(target(source, to)))
           .map((to) => `${source.path} imports ${posix.basename(to)}`),
       );
@@ -129,7 +129,7 @@ describe("architecture rules", () => {
   it("let a chart import the engine only through the chart kit", () => {
     const charts = sources.filter(({ path }) => /^src\/labs\/charts\/[^/]+\//.test(path));
     const crossings = charts.flatMap((source) =>
-      importsOf(source)
+      source.imports
         .filter((to) => !to.startsWith(".") || !/^src\/labs\/(charts\/|protocols\/[^/]+\/)/.test(target(source, to)))
         .map((to) => `${source.path} imports ${to}`),
     );
@@ -139,11 +139,12 @@ describe("architecture rules", () => {
 
   it("forbid imports between simulations, except that a chart may run a protocol's code", () => {
     const folderOf = (path: string): string | undefined => /^src\/labs\/[^/]+\/[^/]+\//.exec(path)?.[0];
-    const isLab = (folder: string | undefined): boolean => sources.some(({ path }) => path === `${folder}lab.ts`);
+    const paths = new Set(sources.map(({ path }) => path));
+    const isLab = (folder: string | undefined): boolean => paths.has(`${folder}lab.ts`);
     const crossings = sources
       .filter(({ path }) => folderOf(path) !== undefined)
       .flatMap((source) =>
-        importsOf(source)
+        source.imports
           .map((to) => target(source, to))
           .filter((to) => folderOf(to) !== folderOf(source.path) && isLab(folderOf(to)))
           .filter((to) => !(source.path.startsWith("src/labs/charts/") && to.startsWith("src/labs/protocols/")))
@@ -200,7 +201,7 @@ describe("architecture rules", () => {
     const needs = new Map(
       sources.map((source) => [
         source.path,
-        importsOf(source)
+        source.imports
           .flatMap((to) => [".ts", ".tsx"].map((ending) => target(source, to) + ending))
           .filter((path) => paths.has(path)),
       ]),
@@ -239,8 +240,7 @@ describe("architecture rules", () => {
   it("let only the listed files import `migrations` or a `compat` folder", () => {
     const callers = sources.filter(
       (source) =>
-        !isCompatibilityModule(source.path) &&
-        importsOf(source).some((to) => isCompatibilityModule(target(source, to))),
+        !isCompatibilityModule(source.path) && source.imports.some((to) => isCompatibilityModule(target(source, to))),
     );
     expect(callers.map(({ path }) => path).toSorted()).toEqual(boundaryFiles.map((path) => `src/${path}`).toSorted());
   });

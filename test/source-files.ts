@@ -8,6 +8,7 @@ interface Source {
   readonly path: string;
   readonly text: string;
   readonly code: string;
+  readonly imports: readonly string[];
 }
 
 export function walk(folder: string, ending = /\.tsx?$/): readonly string[] {
@@ -34,10 +35,11 @@ export const readSources = (folder: string): readonly Source[] =>
       path: name,
       text,
       code: strip(text),
+      imports: importsIn(text),
     };
   });
 
-export const importsOf = ({ text }: Source): readonly string[] =>
+const importsIn = (text: string): readonly string[] =>
   [...text.matchAll(/^\s*(?:import|export)\b[^;]*?from\s+"([^"]+)"|^import\s+"([^"]+)"|import\("([^"]+)"\)/gms)]
     // A `bundled:` import loads a worker script, as text, from the importing file's folder.
     .map((match) => (match[1] ?? match[2] ?? match[3] ?? "").replace(/^bundled:/, "./"));

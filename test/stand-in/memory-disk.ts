@@ -22,10 +22,12 @@ export class MemoryDisk {
   readonly readOnly: string[] = [];
   /** Called before each request, which fails if this throws. */
   beforeRequest: (request: string) => void = () => {};
-  /** The built-in guides that exist. Without `hasBuild` the host parses them, which is slow. */
+  /** The built-in guides that exist. The host parses any that the build has not, which is slow. */
   guides: "all" | "Raft" | "none" = "Raft";
   /** Whether the files in dist/ and media/ exist. */
   hasBuild = false;
+  /** Stands in for the parsed guides without `hasBuild`. */
+  parsedGuides: (() => string) | undefined;
   readonly changed = new EventEmitter<{ readonly kind: "create" | "change" | "delete"; readonly uri: Uri }>();
   readonly #files = new Map<string, File>();
   readonly #folders = new Map<string, Set<string>>();
@@ -90,6 +92,8 @@ export class MemoryDisk {
       const isRaft = /classics\/(season|1-raft)\.md$/.test(uri.path);
       if (this.#isBuilt(uri) || this.guides === "all" || (this.guides === "Raft" && isRaft))
         return readFileSync(uri.fsPath);
+      if (this.guides === "Raft" && this.parsedGuides && uri.path.endsWith("/parsed-guides.json"))
+        return Buffer.from(this.parsedGuides());
       throw new FileSystemError("FileNotFound", uri);
     }
     this.#request(`readFile ${uri.path}`);

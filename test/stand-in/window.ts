@@ -1,5 +1,7 @@
 // Runs the extension's services on the stand-in for the `vscode` module, and plays the part of their pages.
+import { readFileSync } from "node:fs";
 import type * as vscode from "vscode";
+import { parseGuide } from "../../scripts/build/parse-guide";
 import { createServices } from "../../src/host/activation/create-services";
 import type { Services } from "../../src/host/commands/services";
 import type { SessionEntry } from "../../src/host/library/catalogue";
@@ -38,6 +40,14 @@ export interface OpenWindow {
   close(): void;
 }
 
+let raftEntry: string | undefined;
+
+/** Parses Raft's guide as the build does, so that each window need not. */
+function parsedRaft(): string {
+  raftEntry ??= parseGuide({ fileName: "1-raft.md", source: readFileSync("sessions/classics/1-raft.md", "utf8") });
+  return JSON.stringify(Object.fromEntries([JSON.parse(raftEntry)]));
+}
+
 /** A computer, whose disk and profile outlast its windows. */
 export class Machine {
   readonly disk = new MemoryDisk();
@@ -51,6 +61,7 @@ export class Machine {
     settings: Readonly<Record<string, unknown>> = {},
   ) {
     for (const [path, text] of Object.entries(files)) this.disk.put(path, text);
+    this.disk.parsedGuides = parsedRaft;
     this.settings = { "idsrg.notes.home": home, ...settings };
   }
 

@@ -69,10 +69,14 @@ const labelsIn = (path: string): readonly string[] =>
 
 /** Looks for a whole string, or a whole text in JSX. The interface may add an ellipsis, or a colon and more. */
 function isLabel(label: string): boolean {
-  const text = straighten(label)
-    .replace(/…$/, "")
-    .replaceAll(/[.?()[\]]/g, "\\$&");
-  return new RegExp(`${text}(?<=["\`>}\\n] *${text})…?["\`<{:\\n]`).test(product);
+  const text = straighten(label).replace(/…$/, "");
+  const whole = new RegExp(`(?<=["\`>}\\n] *).{${text.length}}…?["\`<{:\\n]`, "sy");
+  // A plain search is much faster than a pattern's.
+  for (let at = product.indexOf(text); at >= 0; at = product.indexOf(text, at + 1)) {
+    whole.lastIndex = at;
+    if (whole.test(product)) return true;
+  }
+  return false;
 }
 
 describe("documentation", () => {

@@ -10,7 +10,7 @@ import { CONTROL_STATES, playUntimed, searchStates } from "./search";
 
 const STATES = 1000;
 /** A search reserves its memory in advance, and before Node 24 a large reservation forces a full collection. */
-const BYTES = 2 ** 24;
+const BYTES = 2 ** 22;
 const RUNS = 3;
 
 /** The protocols that the guides of Summer 2021 list. */

@@ -25,7 +25,7 @@ describe("search bounds", () => {
   it.each([1, 100, 10_000])(
     "stop a search at %i states, plus the successors of the last state expanded",
     (statesMax) => {
-      const { end, complete, states } = exploreAll(synod(), { bounds: { ...roomy, statesMax } });
+      const { end, complete, states } = exploreAll(synod(), { bounds: { statesMax, bytesMax: 2 ** 23 } });
       expect({ end, complete }).toEqual({ end: "states", complete: false });
       expect(states).toBeGreaterThan(statesMax);
       expect(states).toBeLessThan(statesMax + 50);

@@ -15,7 +15,7 @@ vi.mock("../../../src/reading/typesetting", { spy: true });
 /** Opens a window. Returns its catalogue, and the names of the files that it parsed. */
 async function open(disk: Pick<Machine["disk"], "guides" | "hasBuild">) {
   const machine = new Machine();
-  Object.assign(machine.disk, disk);
+  Object.assign(machine.disk, disk, { parsedGuides: undefined });
   const { mock } = vi.mocked(typesetting.readSeason).mockClear();
   const catalogue = await (await machine.open()).library.catalogue();
   machine.close();

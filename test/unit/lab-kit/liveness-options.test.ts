@@ -5,7 +5,7 @@ import { modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
 import { searchLabLiveness } from "../../../src/lab-kit/checks/liveness";
 import { labFrom } from "../../own-lab";
 
-const bounds = { ...defaultSearchBounds, statesMax: 2_000, bytesMax: 2 ** 25 };
+const bounds = { ...defaultSearchBounds, statesMax: 2_000, bytesMax: 2 ** 21 };
 
 function verdictOn(fields: string): "holds" | "violated" | "undecided" {
   const lab = labFrom({

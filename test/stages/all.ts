@@ -4,10 +4,14 @@ import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { locateEditor } from "../../scripts/launcher/installation";
 import { findChromium } from "../editor/chromium";
 import { editorHome, outPath, projectRoot } from "../editor/paths";
+import { type Choice, chooseFiles, describeChoice } from "./choose-files";
 import { chooseSample, describeSample, type Sample } from "./choose-sample";
+import { ImportGraph } from "./import-graph";
 import { runPlan } from "./plan";
+import { editedPaths } from "./recent-history";
 import { notRun, type Outcome, runStage, type Stage } from "./stage";
 import { summary } from "./summary";
+import { listTestFiles, recordCosts } from "./test-files";
 import { type Machine, quickTier, remainingTier } from "./tiers";
 
 /** Long enough to install an editor, or to run the slowest test on a busy machine. */
@@ -20,10 +24,24 @@ interface QuickRun {
   readonly outcomes: readonly (readonly [string, Outcome])[];
   readonly seconds: number;
   readonly sample: Sample;
+  readonly choice: Choice;
+}
+
+/** See scripts/test.mjs. */
+interface Options {
+  readonly since?: string;
+  readonly cheapSeconds?: number;
+  readonly recordsCosts?: boolean;
+}
+
+function startRun(selection: Selection, { since, cheapSeconds }: Options): QuickRun {
+  const edits = selection === "quick" ? editedPaths(projectRoot, since) : [];
+  const choice = chooseFiles(listTestFiles(), edits, new ImportGraph(projectRoot), cheapSeconds);
+  return { outcomes: [], seconds: 0, sample: chooseSample(projectRoot), choice };
 }
 
 /** Returns whether everything passed. */
-export async function runTiers(selection: Selection, npm: Machine["npm"]): Promise<boolean> {
+export async function runTiers(selection: Selection, npm: Machine["npm"], options: Options): Promise<boolean> {
   const quickFile = outPath("results", "quick.json");
   if (selection === "remaining" && !existsSync(quickFile)) throw new Error("Run `npm test` first.");
   const interruption = new AbortController();
@@ -31,10 +49,8 @@ export async function runTiers(selection: Selection, npm: Machine["npm"]): Promi
   for (const name of ["SIGINT", "SIGTERM", "SIGHUP"] as const) process.once(name, () => interruption.abort());
   const fileOf = (name: string): string => outPath("results", `${name}.jsonl`);
   const earlier: QuickRun =
-    selection === "remaining"
-      ? JSON.parse(readFileSync(quickFile, "utf8"))
-      : { outcomes: [], seconds: 0, sample: chooseSample(projectRoot) };
-  const { sample } = earlier;
+    selection === "remaining" ? JSON.parse(readFileSync(quickFile, "utf8")) : startRun(selection, options);
+  const { sample, choice } = earlier;
   const env = { ...process.env, ...sample };
   console.log(describeSample(sample));
   const outcomes = new Map(earlier.outcomes);
@@ -59,13 +75,15 @@ export async function runTiers(selection: Selection, npm: Machine["npm"]): Promi
   // On Linux a missing browser is installed, or else reported as a failure.
   const machine = { npm, editorNode, isLinux, hasBrowser: isLinux || findChromium() !== undefined };
   if (selection !== "remaining") {
-    await runPlan(quickTier(machine), run);
+    await runPlan(quickTier(machine, choice), run);
     writeFileSync(
       quickFile,
-      JSON.stringify({ outcomes: [...outcomes], seconds: elapsed(), sample } satisfies QuickRun),
+      JSON.stringify({ outcomes: [...outcomes], seconds: elapsed(), sample, choice } satisfies QuickRun),
     );
   }
-  if (selection !== "quick") await runPlan(remainingTier(machine), run);
+  if (selection !== "quick") await runPlan(remainingTier(machine, choice), run);
+  else console.log(`\n=== selection\n${describeChoice(choice)}`);
+  if (options.recordsCosts && selection !== "quick") recordCosts([...outcomes.values()].flatMap(({ files }) => files));
   console.log(summary(outcomes, skipped, elapsed(), sample));
   return ![...outcomes.keys()].some(failed);
 }

@@ -7,6 +7,8 @@ import { type Counts, type FileResults, readResults } from "./results";
 export interface Stage {
   readonly name: string;
   readonly command: readonly [string, ...string[]];
+  /** Additional environment variables. */
+  readonly env?: NodeJS.ProcessEnv;
   /** The names of its results files. A stage without any counts as a single test. */
   readonly results?: readonly string[];
   /** Returns the command that runs only these test files. With it, a file that fails gets one more try. */
@@ -82,10 +84,10 @@ function withRerun(first: Attempt, second: Attempt): Omit<Outcome, "seconds"> {
   };
 }
 
-async function attempt({ name, command, results = [] }: Stage, around: Surroundings): Promise<Attempt> {
+async function attempt({ name, command, env, results = [] }: Stage, around: Surroundings): Promise<Attempt> {
   const paths = results.map(around.fileOf);
   for (const path of paths) rmSync(path, { force: true });
-  const { ending, cpuSeconds } = await run(command, paths, around);
+  const { ending, cpuSeconds } = await run(command, paths, { ...around, env: { ...around.env, ...env } });
   const all = results.map((each, at) => resultsIn(each, paths[at] ?? "", ending));
   const counts = results.length === 0 && ending === undefined ? { passed: 1, skipped: 0, failures: [] } : total(all);
   const unexplained = ending !== undefined && counts.failures.length === 0 ? [oneFailure(name, ending)] : [];

@@ -1,6 +1,8 @@
 // The two tiers of tests. `npm test` runs the quick tier, which needs only Node; `.ci/run` adds the remaining one.
+import type { Choice } from "./choose-files";
 import type { Plan } from "./plan";
 import type { Stage } from "./stage";
+import { needsPictures } from "./test-files";
 
 export interface Machine {
   /** The command that runs npm. */
@@ -12,47 +14,13 @@ export interface Machine {
   readonly hasBrowser: boolean;
 }
 
-/** The unit tests that need the posters or other programs, or cost more than about 3 CPU seconds a file. */
-const SLOW_UNITS = [
-  "test/unit/checker/hunt.test.ts",
-  "test/unit/checker/oracles.test.ts",
-  "test/unit/checker/plain-models.test.ts",
-  "test/unit/cli/",
-  "test/unit/guides/proofread.test.ts",
-  "test/unit/guides/scenes.test.ts",
-  "test/unit/host/adjusted-passages.test.ts",
-  "test/unit/host/cancel.test.ts",
-  "test/unit/host/gathered-notes.test.ts",
-  "test/unit/host/guards.test.ts",
-  "test/unit/host/note-index.test.ts",
-  "test/unit/host/notes-page.test.ts",
-  "test/unit/host/package.test.ts",
-  "test/unit/host/parsed-guides.test.ts",
-  "test/unit/host/save-faults.test.ts",
-  "test/unit/host/session-picks.test.ts",
-  "test/unit/host/vault.test.ts",
-  "test/unit/importer/",
-  "test/unit/kernel/simulation.test.ts",
-  "test/unit/lab-kit/failure-model.test.ts",
-  "test/unit/lab-kit/judge-proposal.test.ts",
-  "test/unit/lab-kit/own-lab.test.ts",
-  "test/unit/lab-kit/turn.test.ts",
-  "test/unit/reading/export/export.test.ts",
-  "test/unit/reading/ideas/clips.test.ts",
-  "test/unit/reading/notes/anchors.test.ts",
-  "test/unit/reading/page/questions.test.ts",
-  "test/unit/reading/page/reimport.test.ts",
-  "test/unit/reading/page/search.test.ts",
-  "test/unit/reading/papers/paper-passages.test.ts",
-  "test/unit/site/",
-  "test/unit/stages/choose-sample.test.ts",
-  "test/unit/webview/lab/headline.test.ts",
-  "test/unit/webview/lab/outcome.test.ts",
-  "test/unit/webview/lab/win.test.ts",
-] as const;
-
-/** The quick tier's only test of the simulations. */
-const SHORT_SEARCHES = "test/labs/searches/short.test.ts";
+/** The tests of every simulation that the quick tier runs for the edited ones. */
+const COMMON_TESTS = [
+  "test/labs/common/hostile.test.ts",
+  "test/labs/common/repeated-messages.test.ts",
+  "test/labs/common/transcripts.test.ts",
+  "test/labs/searches/short.test.ts",
+];
 
 const node = (...args: readonly string[]): Stage["command"] => [process.execPath, ...args];
 const vitest = (program: string, config: string, ...args: readonly string[]): Stage["command"] => [
@@ -82,17 +50,22 @@ function browserStage(name: string, suite: "pages" | "e2e", machine: Machine): S
   return { name, command: rerun([]), rerun, needs, results: [suite], skip };
 }
 
-export function quickTier({ npm }: Machine): Plan {
+export function quickTier({ npm }: Machine, { cheap, related, labs }: Choice): Plan {
   const script = (name: string): Stage["command"] => [...npm, "run", "--silent", name];
-  const excluded = SLOW_UNITS.map((path) => `--exclude=${path.replace(/\/$/, "/**")}`);
+  const paths = [...cheap, ...related].map(({ path }) => path);
+  const edited = { ...nodeStage("edited simulations", process.execPath, ...COMMON_TESTS), env: { LABS: labs.join() } };
   return [
     [
       { name: "lint", command: script("lint") },
       { name: "type check", command: script("typecheck") },
     ],
     [
-      { name: "build", command: node("scripts/build.mjs", "--test", "--quick") },
-      nodeStage("unit tests", process.execPath, "test/fence.test.ts", "test/unit/", SHORT_SEARCHES, ...excluded),
+      {
+        name: "build",
+        command: node("scripts/build.mjs", "--test", ...(paths.some(needsPictures) ? [] : ["--quick"])),
+      },
+      nodeStage("quick tests", process.execPath, ...paths),
+      ...(labs.length > 0 ? [edited] : []),
     ],
   ];
 }
@@ -103,9 +76,14 @@ export function quickTier({ npm }: Machine): Plan {
  *
  * The editor's Node runs the simulations a third faster than Node 20, which is the oldest that we support.
  */
-export function remainingTier(machine: Machine): Plan {
+export function remainingTier(machine: Machine, { leftOut }: Choice): Plan {
   const { editorNode, isLinux } = machine;
   const results = isLinux ? ["host", "web"] : ["host"];
+  const rest = (name: string, folder: string, ...args: readonly string[]): Stage => {
+    const paths = leftOut.map(({ path }) => path).filter((path) => path.startsWith(folder));
+    const skip = paths.length === 0 ? "the quick tier ran them all" : undefined;
+    return { ...nodeStage(name, editorNode, ...args, ...paths), skip };
+  };
   return [
     [
       { name: "posters", command: node("scripts/build.mjs"), needs: ["build"] },
@@ -117,9 +95,9 @@ export function remainingTier(machine: Machine): Plan {
     [
       ...(isLinux ? [{ name: "editor", command: node("out/editor/install.mjs"), needs: ["build"] }] : []),
       { name: "project lint", command: [...machine.npm, "run", "--silent", "lint:project"] },
-      { ...nodeStage("property tests", editorNode, "--maxWorkers=1", "test/property/"), needs: ["posters"] },
-      { ...nodeStage("slow unit tests", editorNode, "--maxWorkers=1", ...SLOW_UNITS), needs: ["package"] },
-      nodeStage("simulations", editorNode, "test/labs/", `--exclude=${SHORT_SEARCHES}`),
+      { ...rest("property tests", "test/property/", "--maxWorkers=1"), needs: ["posters"] },
+      { ...rest("slow unit tests", "test/unit/", "--maxWorkers=1"), needs: ["package"] },
+      rest("simulations", "test/labs/"),
     ],
   ];
 }

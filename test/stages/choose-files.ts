@@ -1,0 +1,100 @@
+// Chooses the files that `npm test` runs: the cheap ones of every layer, and the dearer ones nearest to each edit.
+import { posix } from "node:path";
+import { changedLabs, ENGINE } from "./changed-labs.ts";
+import type { ImportGraph } from "./import-graph.ts";
+import { needsPictures, type TestFile } from "./test-files.ts";
+
+/** A file that costs at most this many CPU seconds always runs. */
+export const CHEAP_SECONDS = 0.6;
+/** The CPU seconds that the edits in one folder may add. */
+export const FOLDER_SECONDS = 35;
+/** With edits in more simulations than this, their common tests are left to the full run. */
+const LABS_MAX = 8;
+
+/** The first two read the whole project. The handlers' tests seem dear only if they are first to load the protocols. */
+const ALWAYS = /^test\/(?:fence|unit\/documents|labs\/protocols\/[^/]+\/handlers)\.test\.ts$/;
+
+/** Where a file's tests are kept, whether or not they import it. The first match counts. */
+const HOMES: readonly (readonly [RegExp, string])[] = [
+  [/^sessions\/.*/, "test/unit/guides/"],
+  [/^scripts\/.*/, "test/unit/stages/"],
+  [/^src\/(labs\/protocols\/[^/]+|labs\/charts)\/.*/, "test/$1/"],
+  [/^src\/((?:reading|webview|host)\/[^/]+|[^/]+)\/.*/, "test/unit/$1/"],
+];
+/** A test that is kept there ranks just after those that import the file directly. */
+const HOME_DISTANCE = 1.5;
+
+export interface Choice {
+  readonly cheap: readonly TestFile[];
+  /** The dearer files that the edits add. */
+  readonly related: readonly TestFile[];
+  readonly leftOut: readonly TestFile[];
+  /** The files left out that an edit may affect too. */
+  readonly overBudget: readonly TestFile[];
+  /** The edited simulations. */
+  readonly labs: readonly string[];
+}
+
+function homeOf(path: string): string {
+  const home = HOMES.find(([pattern]) => pattern.test(path));
+  return home ? path.replace(...home) : path;
+}
+
+export function chooseFiles(
+  files: readonly TestFile[],
+  edits: readonly string[],
+  graph: Pick<ImportGraph, "distancesFrom">,
+  cheapSeconds = CHEAP_SECONDS,
+): Choice {
+  const cheap = files.filter(
+    ({ path, seconds }) => ALWAYS.test(path) || (seconds <= cheapSeconds && !needsPictures(path)),
+  );
+  const dear = files.filter((file) => !cheap.includes(file));
+  const labs = changedLabs(edits).filter((id) => id !== ENGINE);
+  const isOwn = ({ path }: TestFile): boolean =>
+    edits.includes(path) || labs.some((id) => path.startsWith(`test/labs/protocols/${id}/`));
+  const chosen = new Set(dear.filter(isOwn));
+  const affected = new Set<TestFile>();
+  const candidates = edits.length === 0 ? [] : dear.map((file) => ({ file, imports: graph.distancesFrom(file.path) }));
+  for (const folder of new Set(edits.map((path) => posix.dirname(path)))) {
+    const inFolder = edits.filter((path) => posix.dirname(path) === folder);
+    const ranked = candidates
+      .map(({ file, imports }) => {
+        const isAtHome = inFolder.some((path) => file.path.startsWith(homeOf(path)));
+        const distances = inFolder.map((path) => imports.get(path) ?? Infinity);
+        return { file, isAtHome, distance: Math.min(isAtHome ? HOME_DISTANCE : Infinity, ...distances) };
+      })
+      .filter(({ distance }) => distance < Infinity)
+      .toSorted((one, other) => one.distance - other.distance || one.file.seconds - other.file.seconds);
+    let budget = FOLDER_SECONDS;
+    for (const { file, isAtHome } of ranked) {
+      affected.add(file);
+      // Drawing the pictures would cost a whole budget.
+      if (file.seconds > budget || (needsPictures(file.path) && !isAtHome)) continue;
+      budget -= file.seconds;
+      chosen.add(file);
+    }
+  }
+  const leftOut = dear.filter((file) => !chosen.has(file));
+  return {
+    cheap,
+    related: [...chosen],
+    leftOut,
+    overBudget: [...affected].filter((file) => !chosen.has(file)),
+    labs: labs.length > LABS_MAX ? [] : labs,
+  };
+}
+
+const NAMED_MAX = 5;
+
+export function describeChoice({ cheap, related, leftOut, overBudget }: Choice): string {
+  const folders = leftOut.map(({ path }) => path.split("/", 2).join("/"));
+  const counts = [...new Set(folders)].map((name) => `${folders.filter((each) => each === name).length} in ${name}`);
+  const nearest = overBudget.slice(0, NAMED_MAX).map(({ path }) => `  ${path}`);
+  return [
+    `Ran ${cheap.length} cheap files, and ${related.length} more for your edits.`,
+    `Left out ${leftOut.length} dearer files (${counts.join(", ")}).`,
+    ...(nearest.length > 0 ? [`Your edits may affect ${overBudget.length} of them, such as:`, ...nearest] : []),
+    "`npm run test:full` adds those files, the whole-project linters, the package, the pages and the editor.",
+  ].join("\n");
+}

@@ -1,0 +1,56 @@
+// The test files that run in Node, with what each costs and needs.
+import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { projectRoot } from "../editor/paths.ts";
+import type { FileResults } from "./results.ts";
+
+const COSTS_FILE = join(projectRoot, "test/costs.json");
+/** A cheaper file is not listed, so that the list seldom changes. */
+const LISTED_SECONDS = 0.5;
+
+/** The tests that need the posters or first paints, which a quick build leaves out. */
+const NEED_PICTURES = [
+  "test/property/ways-out.test.ts",
+  "test/unit/cli/npm-package.test.ts",
+  "test/unit/cli/shared-papers.test.ts",
+  "test/unit/host/cancel.test.ts",
+  "test/unit/host/package.test.ts",
+  "test/unit/host/panels.test.ts",
+  "test/unit/site/borrowed-guides.test.ts",
+  "test/unit/site/guide-folders.test.ts",
+  "test/unit/site/pages.test.ts",
+  "test/unit/site/private-parts.test.ts",
+  "test/unit/site/publish.test.ts",
+  "test/unit/site/secrets.test.ts",
+  "test/unit/site/used-library.test.ts",
+];
+
+export const needsPictures = (path: string): boolean => NEED_PICTURES.includes(path);
+
+export interface TestFile {
+  readonly path: string;
+  /** CPU time, as last recorded. A new file counts as free. */
+  readonly seconds: number;
+}
+
+/** Null marks a long file that has yet to be measured. */
+const readCosts = (): Readonly<Record<string, number | null>> => JSON.parse(readFileSync(COSTS_FILE, "utf8"));
+
+export function listTestFiles(): readonly TestFile[] {
+  const costs = readCosts();
+  return readdirSync(join(projectRoot, "test"), { recursive: true, encoding: "utf8" })
+    .map((name) => `test/${name.replaceAll("\\", "/")}`)
+    .filter((path) => /^test\/(?:fence|(?:unit|labs|property)\/.*)\.test\.tsx?$/.test(path))
+    .toSorted()
+    .map((path) => ({ path, seconds: costs[path] === null ? Infinity : (costs[path] ?? 0) }));
+}
+
+/** Updates the costs of the files that passed. If a file ran twice, its last result counts. */
+export function recordCosts(results: readonly FileResults[]): void {
+  const passed = results.filter(({ failures }) => failures.length === 0);
+  const measured = new Map(passed.map(({ path, seconds }) => [path, Number(seconds.toFixed(1))]));
+  const costs = listTestFiles()
+    .map(({ path, seconds }) => [path, measured.get(path) ?? seconds] as const)
+    .filter(([, seconds]) => seconds >= LISTED_SECONDS);
+  writeFileSync(COSTS_FILE, `${JSON.stringify(Object.fromEntries(costs), null, 2)}\n`);
+}

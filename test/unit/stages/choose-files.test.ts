@@ -1,0 +1,66 @@
+import { describe, expect, it } from "vitest";
+import { projectRoot } from "../../editor/paths";
+import { chooseFiles, describeChoice, FOLDER_SECONDS } from "../../stages/choose-files";
+import { ImportGraph } from "../../stages/import-graph";
+import { listTestFiles } from "../../stages/test-files";
+import { quickTier, remainingTier } from "../../stages/tiers";
+
+const half = FOLDER_SECONDS / 2;
+const project: Record<string, [seconds: number, imports: Record<string, number>]> = {
+  "test/labs/protocols/zab/cheap.test.ts": [0.1, {}],
+  "test/labs/protocols/zab/paper.test.ts": [999, {}],
+  "test/property/far.test.ts": [1 + half / 2, { "src/importer/csv.ts": 4, "src/wire/rpc.ts": 1 }],
+  "test/property/near.test.ts": [half, { "src/importer/csv.ts": 1 }],
+  "test/unit/importer/beside.test.ts": [half, {}],
+  "test/unit/site/publish.test.ts": [0.1, { "src/wire/rpc.ts": 1 }],
+};
+const files = Object.entries(project).map(([path, [seconds]]) => ({ path, seconds }));
+const graph = { distancesFrom: (path: string) => new Map(Object.entries(project[path]![1])) };
+
+it.each([
+  ["nothing", [], "cheap"],
+  ["a module: its nearest tests, within the budget", ["src/importer/csv.ts"], "cheap near beside"],
+  ["two folders: a budget for each", ["src/importer/csv.ts", "src/wire/rpc.ts"], "cheap near beside far"],
+  ["a protocol: its folder, at any cost", ["src/labs/protocols/zab/state.ts"], "cheap paper"],
+  ["a test: itself, at any cost", ["test/labs/protocols/zab/paper.test.ts"], "cheap paper"],
+  ["the publisher: the tests that need pictures", ["src/site/publish.ts"], "cheap publish"],
+])("after editing %s", (_, edits, names) => {
+  const { cheap, related } = chooseFiles(files, edits, graph);
+  expect([...cheap, ...related].map(({ path }) => /(\w+)\.test/.exec(path)![1]).join(" ")).toBe(names);
+});
+
+it("says what it left out", () => {
+  expect(describeChoice(chooseFiles(files, ["src/importer/csv.ts"], graph))).toContain(
+    "Left out 3 dearer files (1 in test/labs, 1 in test/property, 1 in test/unit).\n" +
+      "Your edits may affect 1 of them, such as:\n  test/property/far.test.ts",
+  );
+});
+
+it("runs every file in exactly one of the two tiers", () => {
+  const all = listTestFiles();
+  const choice = chooseFiles(all, [], graph);
+  const machine = { npm: ["npm"], editorNode: "node", isLinux: true, hasBrowser: true } as const;
+  const words = [...quickTier(machine, choice), ...remainingTier(machine, choice)]
+    .flat()
+    .flatMap(({ command }) => command);
+  expect(words.filter((word) => word.includes(".test.")).toSorted()).toEqual(all.map(({ path }) => path));
+});
+
+describe("the import graph", () => {
+  const imports = new ImportGraph(projectRoot);
+
+  it("counts the imports between two files, and ignores those of types", () => {
+    const distances = imports.distancesFrom("test/stages/choose-files.ts");
+    const paths = ["test/stages/changed-labs.ts", "test/editor/paths.ts", "test/stages/import-graph.ts"];
+    expect(paths.map((path) => distances.get(path))).toEqual([1, 2, undefined]);
+  });
+
+  it.each([
+    ["test/unit/base.test.ts", false],
+    ["test/unit/host/note-store.test.ts", false],
+    ["test/unit/host/group-gate.test.ts", true],
+    ["test/unit/host/size.test.ts", true],
+  ])("knows whether %s needs the build: %s", (path, needsBuild) => {
+    expect(imports.needsBuild(path)).toBe(needsBuild);
+  });
+});

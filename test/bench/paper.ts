@@ -1,138 +1,272 @@
-// `npm run bench paper` compares our paper page with pdf.js's own viewer, alternating in one browser: frame rate while
-// scrolling 200 pages, and memory after 200 pages against 10. It also times the import of 100 embedded annotations.
-import { readFileSync } from "node:fs";
+// `npm run bench paper` does what a reader does all evening, in both layouts and in pdf.js's own viewer, and prints the
+// main thread's CPU time for each action. Each paper has 50 notes, ten of its pages have been read, and a simulation is
+// beside it. pdf.js has the same viewport, with a bare text box beside it.
+//
+// PAPERS names a folder of PDFs, which should include a scan; without it, one paper is generated. ONLY is a regular
+// expression for the actions to measure, and PROFILE=1 also prints where the time goes.
+import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Browser, Page } from "playwright-core";
+import type { Page } from "playwright-core";
+import type { NewNote } from "../../src/reading/notes/notes";
+import { readBody } from "../../src/reading/papers/body";
+import { inferPageLabels } from "../../src/reading/papers/page-labels";
 import { launchBrowser } from "../editor/browser";
+import { MainThread, restyledElements, type TraceEvent } from "../editor/main-thread";
 import { projectRoot } from "../editor/paths";
-import { openPaperIn } from "../pages/session-page";
+import { textIsRead, useTool } from "../pages/paper-parts";
+import { openSessionIn, shipped } from "../pages/session-page";
 import { longIsland } from "../papers/island";
 import { makePdf } from "../papers/make-pdf";
-import { preprint, setPaper } from "../papers/set-paper";
+import { textOf } from "../papers/read-pdf";
+import { journal, setPaper } from "../papers/set-paper";
 
-const pdfjs = join(projectRoot, "node_modules/pdfjs-dist");
-const paperOf = (paragraphs: number): Uint8Array => makePdf(setPaper(longIsland(paragraphs), preprint), preprint);
+const { PAPERS, ONLY = "", PROFILE } = process.env;
+/** A laptop's editor, beside its side bar. */
+const viewport = { width: 1010, height: 672 };
+const aims: Readonly<Record<string, number>> = { key: 0.5, select: 1, scroll: 1.5, resize: 1.5, zoom: 1.5 };
+const noteCount = 50;
 
-async function openOurs(browser: Browser, file: Uint8Array): Promise<Page> {
-  return (
-    await openPaperIn(browser, file, {
-      // The margin takes the extra width, so both viewers draw pages of about the same size.
-      viewport: { width: 1200, height: 1000 },
-    })
-  ).page;
+/** Milliseconds, by action. */
+type Costs = Map<string, number>;
+
+function printProfile(name: string, events: readonly TraceEvent[], count: number): void {
+  const kinds = [
+    "FunctionCall",
+    "RunMicrotasks",
+    "UpdateLayoutTree",
+    "Layout",
+    "PrePaint",
+    "Paint",
+    "Layerize",
+    "Commit",
+    "HitTest",
+  ];
+  const timeOf = (kind: string) => events.reduce((sum, each) => sum + (each.name === kind ? (each.tdur ?? 0) : 0), 0);
+  const times = kinds.map((kind) => `${kind} ${(timeOf(kind) / 1000 / count).toFixed(1)}`);
+  console.log(`  ${name}: ${times.join(", ")}; ${Math.round(restyledElements(events) / count)} elements restyled`);
 }
 
-/** Opens the stock pdf.js viewer, without its toolbar. */
-async function openTheirs(browser: Browser, file: Uint8Array): Promise<Page> {
-  const page = await (await browser.newContext({ viewport: { width: 900, height: 1000 } })).newPage();
-  const html = `<!DOCTYPE html><link rel="stylesheet" href="/legacy/web/pdf_viewer.css">
-<style>body { margin: 0 } .sheets { position: absolute; inset: 0; overflow: auto }</style>
-<div class="sheets"><div class="pdfViewer"></div></div>
-<script type="module">
-import * as pdfjs from "/legacy/build/pdf.mjs";
-globalThis.pdfjsLib = pdfjs;
-const { EventBus, PDFLinkService, PDFViewer } = await import("/legacy/web/pdf_viewer.mjs");
-pdfjs.GlobalWorkerOptions.workerSrc = "/legacy/build/pdf.worker.mjs";
-const eventBus = new EventBus();
-const linkService = new PDFLinkService({ eventBus });
-const viewer = new PDFViewer({ container: document.querySelector(".sheets"), eventBus, linkService });
-linkService.setViewer(viewer);
-eventBus.on("pagesinit", () => { viewer.currentScaleValue = "page-width"; });
-const data = await (await fetch("/paper.pdf")).arrayBuffer();
-const loaded = await pdfjs.getDocument({ data, cMapUrl: "/cmaps/", cMapPacked: true, standardFontDataUrl: "/standard_fonts/" }).promise;
-viewer.setDocument(loaded);
-linkService.setDocument(loaded);
-</script>`;
-  await page.route("http://viewer.test/**", async (route) => {
-    const name = new URL(route.request().url()).pathname;
-    const types = { mjs: "text/javascript", css: "text/css", "/": "text/html" } as const;
-    const contentType =
-      Object.entries(types).find(([ending]) => name.endsWith(ending))?.[1] ?? "application/octet-stream";
-    await route.fulfill({
-      contentType,
-      body: name === "/" ? html : name === "/paper.pdf" ? Buffer.from(file) : readFileSync(join(pdfjs, name)),
+/** Acts on one page, and records the costs. */
+class Reader {
+  readonly costs: Costs = new Map();
+  readonly page: Page;
+
+  constructor(readonly thread: MainThread) {
+    this.page = thread.page;
+  }
+
+  /** Records the mean of `count` actions. With `settles`, it includes the work that follows the last one. */
+  async measure(name: string, count: number, act: (at: number) => Promise<unknown>, settles = true): Promise<void> {
+    const { thread } = this;
+    if (!new RegExp(ONLY).test(name)) return;
+    if (settles) await thread.quiet();
+    const run = async (): Promise<void> => {
+      const before = await thread.spent();
+      for (let at = 0; at < count; at++) await act(at).then(() => thread.nextFrame());
+      if (settles) await thread.quiet();
+      this.costs.set(name, ((await thread.spent()) - before) / count);
+    };
+    if (PROFILE) printProfile(name, await thread.trace(run), count);
+    else await run();
+  }
+
+  async goToPage(number: number): Promise<void> {
+    const sheet = `.sheets .page[data-page-number="${number}"]`;
+    await this.page.evaluate((selector) => document.querySelector(selector)?.scrollIntoView(), sheet);
+    for (const part of [`${sheet} .endOfContent`, `${sheet}:not(.cut), ${sheet} .slices`])
+      await this.page.waitForFunction((selector) => document.querySelector(selector), part, { polling: 100 });
+  }
+
+  async readTenPages(): Promise<void> {
+    const count = await this.page.locator(".sheets .page").count();
+    for (let number = 1; number <= Math.min(count, 10); number++) await this.goToPage(number);
+    await this.goToPage(3);
+    await this.thread.quiet();
+  }
+
+  async type(name: string, text = "the system is", settles = true): Promise<void> {
+    await this.measure(name, text.length, (at) => this.thread.press(text.charAt(at)), settles);
+    const typed = await this.page.evaluate(() => (document.activeElement as HTMLInputElement).value);
+    if (this.costs.has(name) && !typed?.endsWith(text)) throw new Error("The keys went astray.");
+  }
+
+  /** Playwright's own mouse runs scripts in the page while a button is down. */
+  #mouse(type: "mousePressed" | "mouseMoved" | "mouseReleased", x: number, y: number): Promise<unknown> {
+    const buttons = type === "mouseReleased" ? 0 : 1;
+    return this.thread.cdp.send("Input.dispatchMouseEvent", { type, x, y, button: "left", buttons, clickCount: 1 });
+  }
+
+  async select(): Promise<void> {
+    const { x, y } = await this.page.evaluate(() => {
+      const words = [...document.querySelectorAll('[data-page-number="3"] .textLayer span[style]')];
+      const left = document.querySelector(".sheets")!.getBoundingClientRect().left;
+      const starts = words.filter(
+        (each) => each.textContent.length > 5 && each.getBoundingClientRect().left < left + 90,
+      );
+      const word = starts[10] ?? words[0]!;
+      word.scrollIntoView({ block: "center" });
+      const box = word.getBoundingClientRect();
+      return { x: box.left + 2, y: box.top + box.height / 2 };
     });
+    await this.thread.quiet();
+    await this.#mouse("mousePressed", x, y);
+    await this.#mouse("mouseMoved", x + 30, y);
+    await this.thread.nextFrame();
+    await this.measure("select", 12, (at) => this.#mouse("mouseMoved", x + 40 + 9 * at, y + 6 * at), false);
+    await this.#mouse("mouseReleased", x + 139, y + 66);
+    if (await this.page.evaluate(() => getSelection()?.isCollapsed)) throw new Error("Nothing was selected.");
+  }
+
+  async scroll(name: string, settles = true): Promise<void> {
+    await this.goToPage(3);
+    await this.page.mouse.move(250, 300);
+    await this.measure(name, 16, () => this.page.mouse.wheel(0, 100), settles);
+  }
+
+  async moveAbout(): Promise<void> {
+    const { page, thread } = this;
+    await this.scroll("scroll");
+    await this.goToPage(3);
+    const resize = (at: number) => page.setViewportSize({ ...viewport, width: viewport.width - (at % 2 ? 0 : 40) });
+    await this.measure("resize", 2, (at) => resize(at).then(() => thread.quiet()));
+    await this.measure("zoom", 2, (at) =>
+      page.keyboard.press(at % 2 ? "Control+-" : "Control+=").then(() => thread.quiet()),
+    );
+  }
+}
+
+/** Spreads notes over the paragraphs. Every third is a plain highlight. */
+async function notesOn(file: Buffer, reading: string): Promise<readonly NewNote[]> {
+  const text = await textOf(file);
+  const labels = inferPageLabels(text, undefined);
+  const lines = readBody(text).paragraphs.flatMap((each) =>
+    each.lines.filter((line) => /^.{35,}[^-]$/.test(line.text)),
+  );
+  return Array.from({ length: noteCount }, (_, at) => {
+    const line = lines[Math.floor((at * lines.length) / noteCount)]!;
+    return {
+      id: `n-${at}`,
+      kind: at % 3 ? "note" : "highlight",
+      done: false,
+      target: { session: "" },
+      citation: { reading, page: labels.labelOf(line.page), quotation: line.text },
+      body: at % 3 ? "Does this still hold when two of them fail together? Ask on Wednesday." : "",
+      created: "",
+      modified: "",
+    };
   });
-  await page.goto("http://viewer.test/");
-  return page;
 }
-
-/** Scrolls through `pages` pages at six frames per page, and returns the frames per second. */
-const scroll = (page: Page, pages: number): Promise<number> =>
-  page.evaluate(
-    (count) =>
-      new Promise<number>((done) => {
-        const sheets = document.querySelector(".sheets");
-        const height = document.querySelector<HTMLElement>(".page")?.offsetHeight ?? 0;
-        const frames = count * 6;
-        let frame = 0;
-        const begun = performance.now();
-        const next = (): void => {
-          if (sheets) sheets.scrollTop += height / 6;
-          if (++frame < frames) requestAnimationFrame(next);
-          else done((frames / (performance.now() - begun)) * 1000);
-        };
-        requestAnimationFrame(next);
-      }),
-    pages,
-  );
-
-/** Returns the size of the JavaScript heap plus the canvases, in megabytes. */
-async function memory(page: Page): Promise<number> {
-  const session = await page.context().newCDPSession(page);
-  await session.send("HeapProfiler.collectGarbage");
-  const { usedSize } = await session.send("Runtime.getHeapUsage");
-  const drawn = await page.evaluate(() =>
-    [...document.querySelectorAll("canvas")].reduce((sum, { width, height }) => sum + width * height * 4, 0),
-  );
-  return (usedSize + drawn) / 1e6;
-}
-
-const say = (what: string, ours: number, theirs: number, aim: string): void =>
-  console.log(
-    `${what.padEnd(38)} ${ours.toFixed(0).padStart(6)} ${theirs.toFixed(0).padStart(8)} ${(ours / theirs).toFixed(2).padStart(7)}   ${aim}`,
-  );
 
 const browser = await launchBrowser();
-const viewers = [openOurs, openTheirs];
-console.log(`${"".padEnd(38)} ${"ours".padStart(6)} ${"pdf.js’".padStart(8)} ${"ratio".padStart(7)}   aim`);
+const prepare = (page: Page) => page.emulateMedia({ reducedMotion: "reduce" });
 
-const long = paperOf(1700);
-const frames: number[] = [];
-const ten: number[] = [];
-const all: number[] = [];
-for (const open of viewers) {
-  const page = await open(browser, long);
-  await page.locator(".page[data-loaded] canvas").first().waitFor();
-  await scroll(page, 10);
-  ten?.push(await memory(page));
-  frames?.push(await scroll(page, 190));
-  all?.push(await memory(page));
-  await page.context().close();
-}
-say("scrolling 200 pages, frames a second", frames?.[0] ?? 0, frames?.[1] ?? 0, "at least 1");
-say("memory after 200 pages, after 10, MB", all?.[0] ?? 0, ten?.[0] ?? 0, "at most 1.5 (both ours)");
-
-/** Times the import of 100 annotations, which should take a single write. */
-async function hundredAnnotations(): Promise<void> {
-  const pages = setPaper(longIsland(120), preprint);
-  const lines = pages.flatMap((marks, index) =>
-    marks.flatMap((mark) => (mark.kind === "words" && mark.text.length > 40 ? [{ page: index + 1, ...mark }] : [])),
-  );
-  const highlights = lines
-    .slice(0, 100)
-    .map(({ page, x, y, size }) => ({ page, box: [x, y - 2, x + 200, y + size] as const, says: "" }));
-  const { page, sent } = await openPaperIn(browser, makePdf(pages, { ...preprint, highlights }), {});
-  await page.getByRole("button", { name: "More tools" }).click();
-  const button = page.getByRole("menuitem", { name: "Import as notes" });
-  await button.waitFor();
-  const begun = performance.now();
-  await button.click();
-  await button.waitFor({ state: "detached" });
-  const ms = Math.round(performance.now() - begun);
-  const writes = sent("addNotes").map(({ notes }) => notes.length);
-  console.log(`100 annotations as notes: ${ms} ms, notes in each write: ${writes.join(", ")} (aim: 100 in one write)`);
+async function inOurs(name: string, pdf: Buffer, layout: string): Promise<Costs> {
+  // Any other paper stands in for f4, and has no switches.
+  const [number, reading, lab] = name.includes("clocks") ? [4, "lamport-clocks", "clocks"] : [3, "muralidhar-f4", "f4"];
+  const notes = await notesOn(pdf, reading);
+  const { page, window, call } = await openSessionIn(browser, shipped(number), {
+    viewport,
+    reading,
+    pdf,
+    notes,
+    prepare,
+  });
+  await textIsRead(page);
+  await useTool(page, layout);
+  const reader = new Reader(await MainThread.of(page));
+  await reader.readTenPages();
+  await reader.select();
+  await reader.measure("highlight", 1, () => call("compose", { kind: "highlight" }));
+  await page.keyboard.press("Control+f");
+  await page.getByRole("searchbox").fill("");
+  await reader.type("find", "system");
+  await page.getByRole("searchbox").fill("");
+  await page.keyboard.press("Escape");
+  await page.evaluate(() => getSelection()?.removeAllRanges());
+  await reader.goToPage(3);
+  await page.getByRole("button", { name: "Write a note" }).click();
+  await reader.thread.press("a");
+  await reader.type("key");
+  await page.keyboard.press("Control+Enter");
+  await reader.moveAbout();
+  void [window, lab];
+  await window.close();
+  return reader.costs;
 }
 
-await hundredAnnotations();
-await browser.close();
+const stockViewer = `<!DOCTYPE html><link rel="stylesheet" href="/legacy/web/pdf_viewer.css">
+<textarea style="position: fixed; right: 20px; width: 300px; height: 90px"></textarea>
+<div class="sheets" style="position: absolute; inset: 38px 50% 44px 0; overflow: auto"><div class="pdfViewer"></div></div>
+<script type="module">
+import * as pdfjs from "/legacy/build/pdf.mjs";
+const { EventBus, PDFViewer } = await import("/legacy/web/pdf_viewer.mjs");
+pdfjs.GlobalWorkerOptions.workerSrc = "/legacy/build/pdf.worker.mjs";
+const eventBus = new EventBus();
+const asOurs = { removePageBorders: true, annotationEditorMode: -1, enableAutoLinking: false, enableSelectionRendering: false };
+const viewer = new PDFViewer({ container: document.querySelector(".sheets"), eventBus, ...asOurs });
+const fit = () => (viewer.currentScaleValue = "page-width");
+eventBus.on("pagesinit", fit);
+addEventListener("resize", fit);
+addEventListener("keydown", ({ key }) => (key === "=" ? viewer.increaseScale() : key === "-" && viewer.decreaseScale()));
+const resources = { cMapUrl: "/cmaps/", wasmUrl: "/wasm/", standardFontDataUrl: "/standard_fonts/" };
+viewer.setDocument(await pdfjs.getDocument({ url: "/paper.pdf", ...resources }).promise);
+</script>`;
+
+async function inTheirs(pdf: Buffer): Promise<Costs> {
+  const page = await browser.newPage({ viewport });
+  await page.route("**", (route) => {
+    const { pathname } = new URL(route.request().url());
+    if (pathname === "/") return route.fulfill({ contentType: "text/html", body: stockViewer });
+    return route.fulfill(
+      pathname === "/paper.pdf" ? { body: pdf } : { path: join(projectRoot, "node_modules/pdfjs-dist", pathname) },
+    );
+  });
+  await page.goto("http://viewer.test/");
+  await page.locator(".endOfContent").first().waitFor({ state: "attached" });
+  const reader = new Reader(await MainThread.of(page));
+  await reader.readTenPages();
+  await reader.select();
+  await page.locator("textarea").press("a");
+  await reader.type("key");
+  await page.locator("textarea").blur();
+  await reader.moveAbout();
+  await page.close();
+  return reader.costs;
+}
+
+async function keyInGuide(): Promise<number> {
+  const { page, window, call } = await openSessionIn(browser, shipped(3), { viewport, prepare });
+  const reader = new Reader(await MainThread.of(page));
+  await call("compose", { kind: "note" });
+  await page.locator(".note-editor > textarea").press("a");
+  await reader.type("key");
+  await window.close();
+  return reader.costs.get("key") ?? NaN;
+}
+
+const papers: readonly (readonly [name: string, bytes: Buffer])[] = PAPERS
+  ? readdirSync(PAPERS).flatMap((name) =>
+      name.endsWith(".pdf") ? [[name, readFileSync(join(PAPERS, name))] as const] : [],
+    )
+  : [["generated", makePdf(setPaper(longIsland(160), journal), journal)]];
+
+const row = (first: string, cells: readonly string[]): void =>
+  console.log(first.padEnd(26) + cells.map((cell) => cell.padStart(13)).join(""));
+
+try {
+  const guide = await keyInGuide();
+  for (const [name, pdf] of papers) {
+    const layouts = [await inOurs(name, pdf, "One column"), await inOurs(name, pdf, "Whole pages")] as const;
+    const theirs = await inTheirs(pdf);
+    const compare = (title: string, action: string, baseline: number | undefined, aim: number | undefined): void => {
+      const costs = layouts.map((each) => each.get(action) ?? NaN);
+      const cells = costs.flatMap((cost) => [cost.toFixed(0), baseline ? (cost / baseline).toFixed(2) : ""]);
+      row(title, [baseline?.toFixed(0) ?? "", ...cells, String(aim ?? "")]);
+    };
+    row(`${name}, ms`, ["baseline", "one column", "ratio", "whole pages", "ratio", "aim"]);
+    for (const action of layouts[0].keys()) compare(action, action, theirs.get(action), aims[action]);
+    compare("key, against a guide", "key", guide, 2);
+  }
+} finally {
+  await browser.close();
+}

@@ -1,0 +1,211 @@
+// Notes under their paragraphs in one column, and the work that typing one costs.
+import type { Locator, Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { runAxe } from "../../editor/axe";
+import { MainThread, restyledElements } from "../../editor/main-thread";
+import { step } from "../../editor/step";
+import { longIsland } from "../../papers/island";
+import { makePdf } from "../../papers/make-pdf";
+import { type Block, journal, setPaper } from "../../papers/set-paper";
+import { noteOf } from "../lighthouse";
+import { highlighted, isStream, line, select, sheet, shownPage, textIsRead, useTool } from "../paper-parts";
+import { openPaper, openPdf, pdfPath } from "../session-page";
+
+const viewport = { width: 520, height: 900 };
+const paragraph = (first: string, last: string): Block => ({
+  kind: "text",
+  text: `${first} cross the sound twice a day, and carry the requests of both offices in one sealed bag, which nobody opens before the boat has tied up at the ${last}.`,
+});
+const opening: readonly Block[] = [
+  { kind: "heading", text: "Crossings" },
+  paragraph("Ferries", "quay"),
+  paragraph("Barges", "wharf"),
+  paragraph("Yachts", "jetty"),
+];
+const paperOf = (paragraphs: number) =>
+  makePdf(setPaper([...opening, ...longIsland(paragraphs)], journal), {
+    links: [{ page: 1, box: [60, 668, 140, 682], to: 3 }],
+  });
+const noteOn = (quotation: string, body: string) =>
+  noteOf(`n-${quotation.toLowerCase()}`, body, {
+    target: { session: "" },
+    citation: { reading: "island", page: "133", quotation: `${quotation} cross the sound` },
+  });
+const notes = [noteOn("Ferries", "Who seals it?"), noteOn("Barges", "How slow are they?")];
+const card = (page: Page, text: string) => page.locator(".inline-notes .note", { hasText: text });
+const topOf = async (element: Locator) => (await element.boundingBox())!.y;
+const bottomOf = (element: Locator) => element.evaluate((own) => own.getBoundingClientRect().bottom);
+
+test("a note sits under its paragraph, for the eye, the keyboard and a screen reader", async () => {
+  const { page, editor, call } = await openPaper(paperOf(0), { viewport, notes });
+  await editor.settled();
+  const { cdp } = await MainThread.of(page);
+  const first = card(page, "Who seals it?");
+
+  await step("the card covers no text", async () => {
+    expect(await topOf(first)).toBeGreaterThan(await bottomOf(line(page, "quay")));
+    expect(await bottomOf(first)).toBeLessThan(await topOf(line(page, "Barges")));
+    expect(await runAxe(page.mainFrame())).toEqual([]);
+  });
+
+  await step("the accessibility tree has it there too", async () => {
+    const { nodes } = await cdp.send("Accessibility.getFullAXTree");
+    const byId = new Map(nodes.map((node) => [node.nodeId, node]));
+    const spoken = (id: string): string => {
+      const { role, name, childIds = [] } = byId.get(id) ?? {};
+      return role?.value === "StaticText" ? String(name?.value) : childIds.map(spoken).join(" ");
+    };
+    const words = spoken(nodes[0]!.nodeId).match(/quay|Who seals|wharf|How slow|jetty/g);
+    expect(words?.slice(0, 5)).toEqual(["quay", "Who seals", "wharf", "How slow", "jetty"]);
+    await cdp.send("Accessibility.disable");
+  });
+
+  await step("Tab goes down the column, and Shift+Tab back up", async () => {
+    const visit = async (key: string): Promise<readonly string[]> => {
+      const stops = new Set<string>();
+      for (let presses = 0; presses < 30; presses++) {
+        await page.keyboard.press(key);
+        const stop = await page.evaluate(async () => {
+          await new Promise((resolve) => setTimeout(resolve));
+          const focused = document.activeElement?.closest(".sheets *");
+          return focused && (focused.closest<HTMLElement>("[data-note]")?.dataset["note"] ?? "link");
+        });
+        if (!stop) break;
+        stops.add(stop);
+      }
+      return [...stops];
+    };
+    await page.locator(".sheets").focus();
+    expect(await visit("Tab")).toEqual(["n-ferries", "link", "n-barges"]);
+    expect(await visit("Shift+Tab")).toEqual(["n-barges", "link", "n-ferries"]);
+  });
+
+  await step("a click below an editor closes it without moving the clicked words", async () => {
+    await page.locator(".sheets").evaluate((sheets) => sheets.scrollTo(0, 150));
+    await card(page, "How slow").locator("[data-edit]").press("Enter");
+    await page.keyboard.type(" Very.");
+    await editor.settled();
+    const before = await topOf(line(page, "jetty"));
+    await line(page, "jetty").click();
+    await editor.settled();
+    expect(await page.locator(".note-editor").count()).toBe(0);
+    expect(Math.abs((await topOf(line(page, "jetty"))) - before)).toBeLessThan(2);
+  });
+
+  await step("deleting a note closes its gap, and leaves the focus on the pages", async () => {
+    await first.locator("[data-edit]").focus();
+    await first.getByRole("button", { name: "Delete" }).press("Enter");
+    await editor.settled();
+    expect((await topOf(line(page, "Barges"))) - (await bottomOf(line(page, "quay")))).toBeLessThan(20);
+    expect(await page.locator(".sheets:focus").count()).toBe(1);
+  });
+
+  await step("a digit highlights the selection in its colour, and Find starts from the selection", async () => {
+    const words = await line(page, "Yachts").innerText();
+    await select(page, "Yachts");
+    await page.getByRole("toolbar", { name: "Selection" }).waitFor();
+    await page.keyboard.press("2");
+    await editor.settled();
+    expect(await highlighted(page, "green")).toEqual([words]);
+    await select(page, "Yachts");
+    await page.keyboard.press("Control+f");
+    await page.getByRole("search").getByText("1 of 1").waitFor();
+    expect(await page.getByRole("searchbox").inputValue()).toBe(words);
+    await page.keyboard.press("Escape");
+    await page.keyboard.press("Escape");
+  });
+
+  await step("the mouse's Back and Forward buttons retrace a jump", async () => {
+    await call("showPaper", { reading: "island", place: "p. 135" });
+    await editor.settled();
+    for (const [button, number] of [
+      ["back", "133"],
+      ["forward", "135"],
+    ] as const) {
+      for (const type of ["mousePressed", "mouseReleased"] as const)
+        await cdp.send("Input.dispatchMouseEvent", { type, button, x: 250, y: 400, clickCount: 1 });
+      await editor.settled();
+      expect(await shownPage(page)).toBe(number);
+    }
+  });
+});
+
+test("an annotated paper reopens without moving, and in the layout that was chosen", async () => {
+  // Records every place in which a line below the note is ever shown.
+  const prepare = (page: Page) =>
+    page.addInitScript(() => {
+      const places = new Set<string>();
+      Object.assign(window, { places });
+      new MutationObserver(() =>
+        requestAnimationFrame(() => {
+          const word = [...document.querySelectorAll(".textLayer span")].find((each) =>
+            each.textContent.includes("jetty"),
+          );
+          const box = word?.checkVisibility({ visibilityProperty: true }) && word.getBoundingClientRect();
+          if (box) places.add([box.x, box.y, box.width].map(Math.round).join());
+        }),
+      ).observe(document, { subtree: true, childList: true, attributes: true });
+    });
+  const { page, window, editor, call } = await openPdf(paperOf(0), { viewport, prepare });
+  await select(page, "Ferries");
+  await call("compose", { kind: "note" });
+  await page.locator(".note-editor > textarea").fill("Who seals it?\n\nAnd who checks the seal?");
+  await page.keyboard.press("Control+Enter");
+  await editor.settled();
+  await card(page, "Who seals")
+    .getByText("And who")
+    .evaluate((element) => element.scrollIntoView());
+  await editor.settled();
+  const { x, y, width } = (await line(page, "jetty").boundingBox())!;
+  await window.reload();
+  const places = await window.page.evaluate(() => [...Reflect.get(globalThis, "places")]);
+  expect(places).toEqual([[x, y, width].map(Math.round).join()]);
+  expect(await card(window.page, "Who seals").isVisible()).toBe(true);
+
+  await useTool(window.page, "Whole pages");
+  await editor.settled();
+  await window.act(() => window.activeTab.panel.dispose());
+  expect(await isStream((await window.openFile(pdfPath)).page)).toBe(false);
+});
+
+test("beside ten dense pages, a key changes no text layer and restyles only a few elements", async () => {
+  const { page, editor, call } = await openPaper(paperOf(140), { viewport, notes });
+  await textIsRead(page);
+  // Unrelated `:has()` rules can combine to restyle a page's text, so the player's styles must be loaded too.
+  const styles = await page.evaluate(() =>
+    [...document.styleSheets].flatMap((each) => [...each.cssRules].map((rule) => rule.cssText)).join(),
+  );
+  expect(styles.includes(".pictures")).toBe(true);
+  for (const number of [2, 3, 4, 5, 6, 7, 8, 9, 10, 1]) {
+    await sheet(page, number).evaluate((element) => element.scrollIntoView());
+    await sheet(page, number).locator(".endOfContent").waitFor({ state: "attached" });
+  }
+  await editor.settled();
+  expect(await page.locator(".textLayer span").count()).toBeGreaterThan(900);
+  await select(page, "Yachts");
+  await call("compose", { kind: "note" });
+  const thread = await MainThread.of(page);
+  await thread.press("a");
+  await editor.settled();
+  const changes = await page.evaluateHandle(() => {
+    const seen: string[] = [];
+    const observer = new MutationObserver((records) => seen.push(...records.map(({ type }) => type)));
+    for (const layer of document.querySelectorAll(".pdfViewer, .marks"))
+      observer.observe(layer, { subtree: true, childList: true, attributes: true });
+    return seen;
+  });
+  const typing = await thread.trace(() => thread.press("b").then(() => editor.settled()));
+  expect(await page.locator(".note-editor > textarea").inputValue()).toBe("ab");
+  expect(await changes.jsonValue()).toEqual([]);
+  expect(restyledElements(typing)).toBeLessThan(30);
+
+  const appending = await thread.trace(async () => {
+    await sheet(page, 1)
+      .locator(".textLayer")
+      .evaluate((layer) => layer.append(document.createElement("br")));
+    await thread.nextFrame();
+  });
+  expect(restyledElements(appending), "a change in a page restyles only itself").toSatisfy(
+    (count: number) => count > 0 && count < 30,
+  );
+});

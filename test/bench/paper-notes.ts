@@ -38,8 +38,7 @@ const report = (what: string, ms: number, aim = ""): void =>
 async function highlightsPainted(page: Page, number: number): Promise<number> {
   const time = await page.waitForFunction((wanted) => {
     const sheet = document.querySelector(`.page[data-page-number="${wanted}"]`);
-    const ranges = [...(CSS.highlights.get("note-highlight") ?? [])];
-    return ranges.filter(({ startContainer }) => sheet?.contains(startContainer)).length >= 10 && performance.now();
+    return (sheet?.querySelectorAll("[data-highlight=note-highlight]:has(div)").length ?? 0) >= 10 && performance.now();
   }, number);
   return Number(await time.jsonValue());
 }
@@ -62,7 +61,7 @@ const painted = await highlightsPainted(page, view.page);
 const arrived = await page.evaluate(() => performance.getEntriesByName("file")[0]?.startTime ?? NaN);
 const now = (): Promise<number> => page.evaluate(() => performance.now());
 report("from the file to the highlights on page 150", painted - arrived, "aim: at most 2000");
-await page.locator(".notes-column .note").first().waitFor({ state: "attached", timeout: 120_000 });
+await page.locator(".read-paper .note").first().waitFor({ state: "attached", timeout: 120_000 });
 report("from the file to the cards, with all text read", (await now()) - arrived);
 const jumped = await now();
 await call("showPaper", { reading: "island", place: "p. 280" });

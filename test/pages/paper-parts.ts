@@ -68,14 +68,18 @@ export const highlighted = (page: Page, style = "highlight") => painted(page, `n
 
 export const painted = (page: Page, highlight: string): Promise<readonly string[]> =>
   page.evaluate(
-    (name) =>
-      [...(CSS.highlights.get(name) ?? [])].map(({ startContainer, startOffset, endContainer, endOffset }) => {
+    (name) => [
+      ...[...document.querySelectorAll<HTMLElement>(`[data-highlight="${name}"]`)].map(
+        ({ dataset }) => dataset["text"] ?? "",
+      ),
+      ...[...(CSS.highlights.get(name) ?? [])].map(({ startContainer, startOffset, endContainer, endOffset }) => {
         if (!startContainer.isConnected || !endContainer.isConnected) return "";
         const range = document.createRange();
         range.setStart(startContainer, startOffset);
         range.setEnd(endContainer, endOffset);
         return range.toString();
       }),
+    ],
     highlight,
   );
 

@@ -81,8 +81,11 @@ export function headingCandidates(lines: readonly PaperLine[]): readonly Candida
         line.font !== body.font &&
         Math.abs(next.height - line.height) < 0.1 &&
         !printedNumber.test(next.text);
-      const title = runInTitle(line, body) ?? (wraps ? joinLines([line, next]) : line.text);
-      return [{ line, title, score: scoreOf(line, words, page[index - 1], body) }];
+      const runIn = runInTitle(line, body);
+      const title = runIn ?? (wraps ? joinLines([line, next]) : line.text);
+      // The paragraph that follows a subsection's title on its line is no evidence against it.
+      const scored = runIn && /\d\.\d/.test(number) ? runIn.slice(number.length) : words;
+      return [{ line, title, score: scoreOf(line, scored, page[index - 1], body) }];
     });
   });
 }

@@ -1,6 +1,6 @@
-// Highlights passages with the CSS Custom Highlight API, which leaves the DOM unchanged. Each kind has its own style.
+// Highlights passages without changing their DOM. Each kind has its own style.
 import type { Note } from "../../wire/reader";
-import { paintHighlight } from "../platform/paint-highlight";
+import { paintedRanges, paintHighlight } from "../platform/paint-highlight";
 
 /** The styles of saved notes. "highlight" is yellow, and so is "plain", a note without a colour of its own. */
 export const noteStyles = ["plain", "highlight", "green", "blue", "pink", "note", "question", "todo", "done"] as const;
@@ -27,11 +27,9 @@ export function setHighlights(
   const owned = rangesByOwner.get(owner) ?? new Map<string, ReadonlySet<AbstractRange>>();
   rangesByOwner.set(owner, owned);
   for (const [kind, ranges] of Object.entries(marks)) {
-    const others = [...(CSS.highlights.get(`note-${kind}`) ?? [])].filter((range) => !owned.get(kind)?.has(range));
+    const others = paintedRanges(`note-${kind}`).filter((range) => !owned.get(kind)?.has(range));
     owned.set(kind, new Set(ranges));
-    const highlight = new Highlight(...others, ...ranges);
     // Where highlights overlap, the kind that is later in `highlightNames` wins.
-    highlight.priority = highlightNames.indexOf(kind as HighlightName);
-    paintHighlight(`note-${kind}`, highlight);
+    paintHighlight(`note-${kind}`, [...others, ...ranges], highlightNames.indexOf(kind as HighlightName));
   }
 }

@@ -68,6 +68,14 @@ export class NotesOnPage {
     this.repaint();
   }
 
+  /** Renders one editor again after its text has changed, without laying out the others. */
+  retype(editor: OpenEditor): void {
+    const isTyped = (item: NoteOrDraft): boolean => item.kind === "draft" && item.draft.key === editor.draft.key;
+    this.#notes = this.#notes.map((item) => (isTyped(item) ? { ...item, draft: editor.draft } : item));
+    this.#groupBySlot();
+    for (const [slot, items] of this.#items) if (items.some(isTyped)) this.#draw(slot);
+  }
+
   /** Returns a location's position, searching synchronously if necessary. */
   position(location: NoteLocation): NotePosition {
     const position = this.#positionWithoutSearch(location);

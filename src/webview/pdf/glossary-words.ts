@@ -47,7 +47,7 @@ export class GlossaryWords {
   /** Call this after a page's text layer has been rendered. */
   repaint(): void {
     const ranges = this.#firstUses.flatMap((use) => this.#textLayers?.ranges(use) ?? []);
-    paintHighlight("glossary-word", new Highlight(...ranges));
+    paintHighlight("glossary-word", ranges);
   }
 
   #point({ target, buttons, clientX: x, clientY: y }: PointerEvent): void {

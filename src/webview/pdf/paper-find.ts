@@ -63,11 +63,11 @@ export class PaperFind {
     const pages = content?.passages.paper.pages ?? [];
     const from = pages[currentPage - 1 - nearPages] ?? 0;
     const to = pages[currentPage + nearPages] ?? Infinity;
-    const mark = (name: string, spans: readonly TextSpan[]): void => {
-      const highlight = new Highlight();
-      for (const range of spans.flatMap((span) => content?.textLayers.ranges(span) ?? [])) highlight.add(range);
-      paintHighlight(name, highlight);
-    };
+    const mark = (name: string, spans: readonly TextSpan[]): void =>
+      paintHighlight(
+        name,
+        spans.flatMap((span) => content?.textLayers.ranges(span) ?? []),
+      );
     const { match } = this;
     mark("find", search?.matches.filter((each) => each !== match && each.start >= from && each.start < to) ?? []);
     mark("find-current", match ? [match] : []);

@@ -89,8 +89,11 @@ export class PaperIdeas {
       const span = this.#spanOf(mention);
       return (span && this.#paper.state.content?.textLayers.ranges(span)) ?? [];
     };
-    paintHighlight("idea", new Highlight(...this.#underlined().flatMap(({ at }) => rangesOf(at))));
-    paintHighlight("idea-open", new Highlight(...(this.#pointed ? rangesOf(this.#pointed) : [])));
+    paintHighlight(
+      "idea",
+      this.#underlined().flatMap(({ at }) => rangesOf(at)),
+    );
+    paintHighlight("idea-open", this.#pointed ? rangesOf(this.#pointed) : []);
   }
 
   /** Returns where a name is in the window, or nothing if its page is not rendered. */

@@ -6,10 +6,10 @@ const spanSelector = ".textLayer span:not(.markedContent, .left-out)";
 const paperSelector = ".pdfViewer, .page, .textLayer, .textLayer *, .canvasWrapper, .canvasWrapper *";
 
 export function steadySelection(pages: HTMLElement): void {
-  let drag: { readonly anchor: Caret; x: number; y: number } | undefined;
+  let drag: { readonly anchor: Caret; x: number; y: number; focus?: Caret | undefined } | undefined;
   const correct = (): void => {
     const selection = getSelection();
-    const focus = drag && caretNear(pages, drag.x, drag.y);
+    const focus = drag && (drag.focus ??= caretNear(pages, drag.x, drag.y));
     if (!drag || !selection || !focus) return;
     if (
       selection.anchorNode !== drag.anchor[0] ||
@@ -25,9 +25,10 @@ export function steadySelection(pages: HTMLElement): void {
     drag = anchor && { anchor, x, y };
   });
   document.addEventListener("mousemove", ({ clientX: x, clientY: y, buttons }) => {
-    drag = drag && buttons === 1 ? { ...drag, x, y } : undefined;
+    drag = drag && buttons === 1 ? { anchor: drag.anchor, x, y } : undefined;
     correct();
   });
+  pages.addEventListener("scroll", () => void (drag &&= { ...drag, focus: undefined }), { passive: true });
   document.addEventListener("selectionchange", correct);
   // The browser would take the new selection under the pointer for one that is being dragged elsewhere.
   pages.addEventListener("dragstart", (event) => drag && event.preventDefault());

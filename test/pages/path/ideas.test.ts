@@ -9,7 +9,7 @@ import { eventually } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { relayPdf } from "../../papers/relay";
-import { besideText, closeBeside, openContents, select } from "../paper-parts";
+import { besideText, closeBeside, openContents, painted as highlighted, select } from "../paper-parts";
 import { openReadIt, sessionFrom, type SessionOptions, shippedSessions } from "../session-page";
 
 const unguided = sessionFrom(draftSessionSource({ id: "own", number: 1, reading: "relay", title: "Relay", labs: [] }));
@@ -30,26 +30,9 @@ const button = (page: Page, name: string | RegExp) => page.getByRole("button", {
 const open = (options: SessionOptions = {}, session = unguided) =>
   openReadIt(session, relayPdf(), { guides: "all", ...options });
 
-const highlighted = (page: Page, name: string): Promise<string[]> =>
-  page.evaluate(
-    (key) =>
-      [...(CSS.highlights.get(key) ?? [])].map(({ startContainer, startOffset, endContainer, endOffset }) => {
-        const range = new Range();
-        range.setStart(startContainer, startOffset);
-        range.setEnd(endContainer, endOffset);
-        return range.toString();
-      }),
-    name,
-  );
-
 async function clickUnderline(page: Page, at: number): Promise<void> {
-  const { x, y } = await page.evaluate((index) => {
-    const { startContainer, startOffset } = [...CSS.highlights.get("idea")!][index]!;
-    const range = new Range();
-    range.setStart(startContainer, startOffset + 1);
-    return range.getBoundingClientRect().toJSON() as DOMRect;
-  }, at);
-  await page.mouse.click(x, y + 5);
+  const { x, y } = (await page.locator("[data-highlight=idea]").nth(at).locator("div").first().boundingBox())!;
+  await page.mouse.click(x + 6, y + 5);
 }
 
 test("the outline lists what the paper relies on, and a card recalls the reader's note on the idea's source", async () => {

@@ -73,12 +73,9 @@ const topOf = async (page: Page, text: string): Promise<number> => (await line(p
 /** Points at the first underlined word on screen, and returns the cards that are open. */
 async function hoverFirstWord(page: Page): Promise<readonly string[]> {
   const [x = 0, y = 0] = await page.evaluate(() => {
-    const boxes = [...(CSS.highlights.get("glossary-word") ?? [])].map((word) => {
-      const range = new Range();
-      range.setStart(word.startContainer, word.startOffset);
-      range.setEnd(word.endContainer, word.endOffset);
-      return range.getBoundingClientRect();
-    });
+    const boxes = [...document.querySelectorAll("[data-highlight=glossary-word] > div")].map((word) =>
+      word.getBoundingClientRect(),
+    );
     return boxes
       .filter(({ top }) => top > 40)
       .toSorted((a, b) => a.y - b.y)

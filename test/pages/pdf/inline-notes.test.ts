@@ -45,6 +45,8 @@ test("a note sits under its paragraph, for the eye, the keyboard and a screen re
   await step("the card covers no text", async () => {
     expect(await topOf(first)).toBeGreaterThan(await bottomOf(line(page, "quay")));
     expect(await bottomOf(first)).toBeLessThan(await topOf(line(page, "Barges")));
+    const mark = page.locator("[data-highlight=note-note][data-text^=Barges] > div");
+    expect(Math.abs((await topOf(mark)) - (await topOf(line(page, "Barges"))))).toBeLessThan(4);
     expect(await runAxe(page.mainFrame())).toEqual([]);
   });
 
@@ -197,6 +199,13 @@ test("beside ten dense pages, a key changes no text layer and restyles only a fe
   const typing = await thread.trace(() => thread.press("b").then(() => editor.settled()));
   expect(await page.locator(".note-editor > textarea").inputValue()).toBe("ab");
   expect(await changes.jsonValue()).toEqual([]);
+  const repainted = await page.evaluate(
+    () =>
+      [...CSS.highlights.values()]
+        .flatMap((each) => [...each])
+        .filter((range) => range.startContainer.parentElement?.closest(".textLayer")).length,
+  );
+  expect(repainted, "a CSS highlight would repaint its page at every key").toBe(0);
   expect(restyledElements(typing)).toBeLessThan(30);
 
   const appending = await thread.trace(async () => {

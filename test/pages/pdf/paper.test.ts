@@ -139,11 +139,11 @@ test("a paper is read, searched and annotated, and its notes follow it into anot
     await page.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Question" }).click();
     await page.keyboard.type("Who counts them?");
     const ground = await page
-      .locator(".textLayer span")
+      .locator("[data-highlight=note-composing] > div")
       .first()
       .evaluate((words) => {
         document.documentElement.style.setProperty("--vscode-editor-selectionBackground", "#add6ff");
-        return getComputedStyle(words, "::highlight(note-composing)").backgroundColor;
+        return getComputedStyle(words).backgroundColor;
       });
     expect(ground, "the words are seen through the mark").toMatch(/^rgba\(.*, 0\.\d+\)$/);
     await page.keyboard.press("Control+Enter");

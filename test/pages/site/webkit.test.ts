@@ -82,8 +82,8 @@ describe.runIf(isWebKitAvailable())("in WebKit", () => {
   test("a member prepares for the next meeting, and attends it", async () => {
     const address = `${preview.url}sessions/spring/consensus.html`;
     const marked = () =>
-      page.evaluate(() =>
-        [...(CSS.highlights.get("note-highlight") ?? [])].map((range) => range.endContainer.textContent).join(),
+      page.evaluate(
+        () => document.querySelector<HTMLElement>("[data-highlight=note-highlight]:has(div)")?.dataset["text"] ?? "",
       );
 
     await step("the home page leads to the meeting", async () => {

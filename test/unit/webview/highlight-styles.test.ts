@@ -16,7 +16,7 @@ const forDescendants = (selector: string): string =>
 it("each highlight is styled on a container, and on its descendants only where they do not inherit it", () => {
   expect(rules).not.toEqual([]);
   for (const selectors of rules) {
-    const forContainers = selectors.filter((selector) => /(^body|\.textLayer)::/.test(selector));
+    const forContainers = selectors.filter((selector) => selector.startsWith("body::"));
     expect(selectors).toEqual(forContainers.flatMap((selector) => [selector, forDescendants(selector)]));
   }
 });

@@ -14,10 +14,24 @@ const arrowKeyOffsets: Readonly<Record<string, readonly [x: number, y: number]>>
   ArrowDown: [0, keyStep],
 };
 
-/** Starts the tool. It calls `done` with the area, or with undefined if cancelled. Aborting `stop` removes the tool. */
+const handles = ["top", "right", "bottom", "left", "top left", "top right", "bottom left", "bottom right"];
+
+function withEdgesAt(area: DOMRect, edges: string, x: number, y: number): DOMRect {
+  const edge = (name: "left" | "top" | "right" | "bottom", at: number): number =>
+    edges.includes(name) ? at : area[name];
+  const left = edge("left", x);
+  const top = edge("top", y);
+  return new DOMRect(left, top, edge("right", x) - left, edge("bottom", y) - top);
+}
+
+/**
+ * Starts the tool. It calls `done` with the area, or with undefined if cancelled. Aborting `stop` removes the tool.
+ * With `initial`, in window coordinates, the frame starts there, and its edges can be dragged.
+ */
 export function selectArea(
   pagesElement: HTMLElement,
   viewer: PaperViewer,
+  initial: DOMRect | undefined,
   stop: AbortSignal,
   done: (area: NoteLocation | undefined) => void,
 ): void {
@@ -25,7 +39,10 @@ export function selectArea(
   const frame = htmlElement("div", { className: "area-frame", tabIndex: 0, role: "application", ariaLabel });
   const bounds = pagesElement.getBoundingClientRect();
   // In window coordinates. The width and height are negative while dragging left or up.
-  let area = new DOMRect(bounds.left + bounds.width / 4, bounds.top + bounds.height / 3, bounds.width / 2, 150);
+  let area =
+    initial ?? new DOMRect(bounds.left + bounds.width / 4, bounds.top + bounds.height / 3, bounds.width / 2, 150);
+  /** Returns the frame for a position of the pointer, during a drag. */
+  let dragTo: ((x: number, y: number) => DOMRect) | undefined;
   const draw = (next: DOMRect): void => {
     area = next;
     const left = area.left;
@@ -40,17 +57,22 @@ export function selectArea(
     if (region) done(onPage(region.page, region.area));
   };
   const onPointerDown = (event: PointerEvent): void => {
-    if (event.button !== 0 || !(event.target instanceof Element) || !event.target.closest(".page")) return;
+    const { button, target, clientX, clientY } = event;
+    if (button !== 0 || !(target instanceof Element) || !target.closest(".page, [data-edges]")) return;
     event.preventDefault();
     pagesElement.setPointerCapture(event.pointerId);
     frame.classList.add("dragging");
-    draw(new DOMRect(event.clientX, event.clientY));
+    const edges = target.getAttribute("data-edges");
+    const from = edges ? area : new DOMRect(clientX, clientY);
+    dragTo = (x, y) => withEdgesAt(from, edges ?? "bottom right", x, y);
+    draw(from);
   };
   const onPointerMove = ({ clientX, clientY }: PointerEvent): void => {
-    if (frame.matches(".dragging")) draw(new DOMRect(area.x, area.y, clientX - area.x, clientY - area.y));
+    if (dragTo) draw(dragTo(clientX, clientY));
   };
   const onPointerUp = (): void => {
-    if (!frame.matches(".dragging")) return;
+    if (!dragTo) return;
+    dragTo = undefined;
     frame.classList.remove("dragging");
     confirm();
   };
@@ -74,9 +96,15 @@ export function selectArea(
     frame.remove();
     pagesElement.classList.remove("selecting-area");
   });
+  for (const edges of initial ? handles : []) frame.appendChild(htmlElement("div", {})).dataset["edges"] = edges;
+  frame.addEventListener("pointerdown", onPointerDown);
   draw(area);
   pagesElement.classList.add("selecting-area");
   document.body.append(frame);
   frame.focus();
-  announce("Drag over a figure or formula, or position the frame with the arrow keys and press Enter.");
+  announce(
+    initial
+      ? "Drag a handle, or resize the frame with Shift and the arrow keys and press Enter."
+      : "Drag over a figure or formula, or position the frame with the arrow keys and press Enter.",
+  );
 }

@@ -59,7 +59,10 @@ export function paintRules({ rules, pointedRule, content }: PaintedState, inPlay
   };
   const paint = (style: string, isPainted: (rule: LocatedRule) => boolean): void => {
     const spans = rules.filter(isPainted).flatMap((rule) => rule.spans);
-    paintHighlight(style, new Highlight(...spans.flatMap((span) => content?.textLayers.ranges(span) ?? [])));
+    paintHighlight(
+      style,
+      spans.flatMap((span) => content?.textLayers.ranges(span) ?? []),
+    );
   };
   for (const style of ["rule-off", "rule-applied"]) paint(style, (rule) => styleOf(rule) === style);
   paint("rule-stated", (rule) => styleOf(rule) === undefined);

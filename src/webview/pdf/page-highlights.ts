@@ -1,0 +1,165 @@
+// Draws a paper's highlights as boxes over its pages. With CSS highlights, Chromium would repaint all of the
+// text whenever anything in the document changes, such as a note's draft or a frame of the simulation.
+import { addToGroup, getOrInsert } from "../../base/maps";
+import { boxStyle, htmlElement } from "../platform/html-element";
+import { addPainter } from "../platform/paint-highlight";
+import { pixelsPerUnit } from "./page-view";
+import type { PageMap } from "./page-map";
+
+interface Mark {
+  readonly range: AbstractRange;
+  /** Holds a box for each line, once its page has come near the viewport. */
+  readonly element: HTMLElement;
+  isMeasured: boolean;
+}
+
+interface MarkedPage {
+  readonly layer: HTMLElement;
+  /** By the highlight's name. */
+  readonly marks: Map<string, readonly Mark[]>;
+  /** The scale and the stack for which the boxes were measured. */
+  layout: readonly unknown[];
+  isNear: boolean;
+}
+
+const isSameRange = (one: AbstractRange, other: AbstractRange): boolean =>
+  one.startContainer === other.startContainer &&
+  one.startOffset === other.startOffset &&
+  one.endContainer === other.endContainer &&
+  one.endOffset === other.endOffset;
+
+export class PageHighlights {
+  readonly #scroller: HTMLElement;
+  readonly #map: PageMap;
+  readonly #pages = new Map<Element, MarkedPage>();
+  readonly #nearness: IntersectionObserver;
+  #isScheduled = false;
+
+  constructor(scroller: HTMLElement, map: PageMap) {
+    this.#scroller = scroller;
+    this.#map = map;
+    const follow = (entries: readonly IntersectionObserverEntry[]): void => {
+      for (const { target, isIntersecting } of entries) {
+        const page = this.#pages.get(target);
+        if (page) page.isNear = isIntersecting;
+      }
+      this.refresh();
+    };
+    this.#nearness = new IntersectionObserver(follow, { root: scroller, rootMargin: "50%" });
+    addPainter((name, ranges) => this.#paint(name, ranges));
+  }
+
+  #paint(name: string, ranges: readonly AbstractRange[]): readonly AbstractRange[] {
+    const byPage = new Map<Element | undefined, AbstractRange[]>();
+    for (const range of ranges) {
+      const sheet = range.startContainer.parentElement?.closest(".page");
+      addToGroup(byPage, sheet && this.#scroller.contains(sheet) ? sheet : undefined, range);
+    }
+    for (const sheet of new Set([...this.#pages.keys(), ...byPage.keys()]))
+      if (sheet) this.#setMarks(sheet, name, byPage.get(sheet) ?? []);
+    this.refresh();
+    return byPage.get(undefined) ?? [];
+  }
+
+  #setMarks(sheet: Element, name: string, ranges: readonly AbstractRange[]): void {
+    const { layer, marks } = getOrInsert(this.#pages, sheet, (): MarkedPage => {
+      this.#nearness.observe(sheet);
+      return { layer: htmlElement("div", { className: "highlights" }), marks: new Map(), layout: [], isNear: false };
+    });
+    const before = marks.get(name) ?? [];
+    if (before.length === ranges.length && before.every(({ range }, at) => isSameRange(range, ranges[at] ?? range)))
+      return;
+    for (const { element } of before) element.remove();
+    const now = ranges.map((range) => {
+      const element = layer.appendChild(htmlElement("div", {}));
+      Object.assign(element.dataset, {
+        highlight: name,
+        text: piecesOf(range)
+          .map(({ node, from, to }) => node.data.slice(from, to))
+          .join(""),
+      });
+      return { range, element, isMeasured: false };
+    });
+    if (now.length > 0) marks.set(name, now);
+    else marks.delete(name);
+    if (marks.size > 0) return;
+    layer.remove();
+    this.#nearness.unobserve(sheet);
+    this.#pages.delete(sheet);
+  }
+
+  /** Brings the boxes up to date before the next paint. Call this when the text may have moved within its pages. */
+  refresh(): void {
+    if (this.#isScheduled) return;
+    this.#isScheduled = true;
+    queueMicrotask(() => {
+      this.#isScheduled = false;
+      // Measuring everything first lays the pages out only once.
+      const measured = [...this.#pages].flatMap(([sheet, page]) => this.#measure(sheet, page));
+      for (const { element, boxes } of measured) element.replaceChildren(...boxes);
+    });
+  }
+
+  #measure(sheet: Element, page: MarkedPage) {
+    const view = this.#map.viewHolding(sheet);
+    const text = sheet.querySelector<HTMLElement>(".textLayer");
+    if (!view || !text || !sheet.isConnected) return [];
+    // pdf.js removes the layer whenever it draws the page again.
+    if (!page.layer.parentNode) text.after(page.layer);
+    const marks = [...page.marks.values()].flat();
+    const layout = [pixelsPerUnit(view), this.#map.stacks?.stackOf(view)];
+    if (layout.some((each, at) => each !== page.layout[at])) for (const mark of marks) mark.isMeasured = false;
+    page.layout = layout;
+    const stale = page.isNear && !text.hidden ? marks.filter(({ isMeasured }) => !isMeasured) : [];
+    if (stale.length === 0) return [];
+    const corner = sheet.getBoundingClientRect();
+    return stale.map((mark) => {
+      mark.isMeasured = true;
+      const boxes = linesOf(mark.range).map(({ x, y, width, height }) => {
+        const box = htmlElement("div", {});
+        Object.assign(box.style, boxStyle(new DOMRect(x - corner.x, y - corner.y, width, height)));
+        return box;
+      });
+      return { element: mark.element, boxes };
+    });
+  }
+}
+
+/** Returns the part of each text node that a range covers. Its ends must be in text nodes of one layer. */
+function piecesOf({ startContainer, startOffset, endContainer, endOffset }: AbstractRange) {
+  const walker = document.createTreeWalker(
+    startContainer.parentElement?.closest(".textLayer") ?? startContainer,
+    NodeFilter.SHOW_TEXT,
+  );
+  walker.currentNode = startContainer;
+  const pieces: { readonly node: Text; readonly from: number; readonly to: number }[] = [];
+  for (
+    let node: Node | null = startContainer;
+    node instanceof Text;
+    node = node === endContainer ? null : walker.nextNode()
+  )
+    pieces.push({
+      node,
+      from: node === startContainer ? startOffset : 0,
+      to: node === endContainer ? endOffset : node.length,
+    });
+  return pieces;
+}
+
+/** Returns one box in the window for each line of a range. */
+function linesOf(range: AbstractRange): readonly DOMRect[] {
+  const lines: DOMRect[] = [];
+  const piece = new Range();
+  for (const { node, from, to } of piecesOf(range)) {
+    if (node.data.trim() === "" || node.parentElement?.matches(".left-out")) continue;
+    piece.setStart(node, from);
+    piece.setEnd(node, to);
+    const box = piece.getBoundingClientRect();
+    const last = lines.at(-1);
+    const middle = box.y + box.height / 2;
+    if (last && last.top < middle && middle < last.bottom && Math.abs(box.left - last.right) < 2 * last.height)
+      last.width = Math.max(last.right, box.right) - last.left;
+    else lines.push(box);
+  }
+  return lines;
+}

@@ -1,5 +1,5 @@
 // `npm run bench paper-notes`: a 300-page paper with 3,000 notes. Measures how long the visible page's highlights take
-// to appear, and how long it takes to compute the notes files for one more note.
+// to appear, how memory grows with scrolling, and how long it takes to compute the notes files for one more note.
 import type { Page } from "playwright-core";
 import { knownLabs } from "../../src/host/library/simulations/known-labs";
 import { addNote, addNotes } from "../../src/reading/notes/notes";
@@ -66,6 +66,24 @@ report("from the file to the cards, with all text read", (await now()) - arrived
 const jumped = await now();
 await call("showPaper", { reading: "island", place: "p. 280" });
 report("from a jump to the highlights on page 280", (await highlightsPainted(page, 280)) - jumped, "aim: at most 2000");
+
+/** Scrolls back through some pages, and returns the size of the JavaScript heap plus the canvases. */
+async function memoryAfter(count: number): Promise<number> {
+  const pixels = await page.locator(".sheets").evaluate(async (sheets, frames) => {
+    for (let frame = 0; frame < frames; frame++) {
+      sheets.scrollTop -= sheets.querySelector(".page")!.clientHeight / 6;
+      await new Promise(requestAnimationFrame);
+    }
+    return [...sheets.querySelectorAll("canvas")].reduce((sum, { width, height }) => sum + width * height, 0);
+  }, 6 * count);
+  const session = await page.context().newCDPSession(page);
+  await session.send("HeapProfiler.collectGarbage");
+  return (await session.send("Runtime.getHeapUsage")).usedSize + 4 * pixels;
+}
+const afterTen = await memoryAfter(10);
+console.log(
+  `memory after 200 pages: ${((await memoryAfter(190)) / afterTen).toFixed(2)} times that after 10 (aim: 1.5)`,
+);
 await browser.close();
 
 const source = draftSessionSource({ id: "island", reading: "island", number: 1, title: "Island", labs: [] });

@@ -15,6 +15,8 @@ const isInstalled = (): boolean => [DRIVER, DISPLAY_SERVER].every((program) => e
 /** Whether WebKit is installed, or can be. */
 export const isWebKitAvailable = (): boolean => isInstalled() || canInstallPackages();
 
+type Point = Readonly<Record<"x" | "y", number>>;
+
 export interface WebKitPage {
   goto(url: string): Promise<void>;
   /** Runs a function in the page, and returns its result as JSON. */
@@ -22,6 +24,8 @@ export interface WebKitPage {
   /** Waits for a visible element, and returns its text. */
   waitFor(xpath: string): Promise<string>;
   click(xpath: string): Promise<void>;
+  /** Drags the mouse between two points of the window. */
+  drag(from: Point, to: Point): Promise<void>;
   type(xpath: string, text: string): Promise<void>;
   /** Gives a file to the page's file input, which may be hidden. */
   chooseFile(path: string): Promise<void>;
@@ -104,6 +108,17 @@ export async function openWebKit(): Promise<WebKitPage> {
     evaluate,
     waitFor: (xpath) => withElement(xpath, (path) => get(`${path}/text`)),
     click: (xpath) => withElement(xpath, (path) => post(`${path}/click`)),
+    drag: (from, to) => {
+      const move = (point: Point) => ({ type: "pointerMove", duration: 50, ...point });
+      const actions = [
+        move(from),
+        { type: "pointerDown", button: 0 },
+        move({ ...from, x: from.x + 20 }),
+        move(to),
+        { type: "pointerUp", button: 0 },
+      ];
+      return post("/actions", { actions: [{ type: "pointer", id: "mouse", actions }] });
+    },
     type: (xpath, text) => withElement(xpath, (path) => post(`${path}/value`, { text })),
     chooseFile: async (text) => {
       const input = await post<object>("/element", { using: "css selector", value: "input[type=file]" });

@@ -108,3 +108,16 @@ export const playBeside = (page: Page, target: { readonly lab: string; readonly 
     link.click();
     link.remove();
   }, target);
+
+/** Runs in any browser's page. Returns the ends of a drag over the first heading and the line below, and their text. */
+export function dragOverIntroduction() {
+  const words = [...document.querySelectorAll(".textLayer span")].filter(({ textContent }) => textContent.trim());
+  const lines = words.slice(words.findIndex(({ textContent }) => textContent.includes("Introduction"))).slice(0, 2);
+  lines[0]!.scrollIntoView({ block: "center" });
+  const [first, last] = lines.map((each) => each.getBoundingClientRect()) as [DOMRect, DOMRect];
+  return {
+    from: { x: Math.round(first.left + 1), y: Math.round(first.top + 6) },
+    to: { x: Math.round(last.right + 4), y: Math.round(last.top + 6) },
+    text: lines.map(({ textContent }) => textContent).join(""),
+  };
+}

@@ -118,13 +118,15 @@ function inReadingOrder({ readings }: Path): (one: Note, other: Note) => number 
 
 export const placeInGuide = "in the guide";
 
-/** Returns where a note's passage is, such as "Spanner, p. 3". Empty for a note that has no passage. */
+/** Returns where a note's passage is, such as "Spanner, Figure 1, p. 3". Empty for a note that has no passage. */
 export function placeOf(note: Note | undefined, path: Path, section?: string): string {
   if (!note?.citation) return note?.target.quote ? placeInGuide : "";
-  const { reading, page } = note.citation;
+  const { reading, page, area, landmark } = note.citation;
+  const figure =
+    area && landmark && /^(?:Fig\.|Figure|Table|Algorithm|Listing) ?[\dIVX]+(?:\.\d+)?\b/i.exec(landmark.text)?.[0];
   const paper = path.readings.find(({ id }) => id === reading);
   const name = paper?.isOption ? paper.name : paper ? readingLabel(path, reading) : reading;
-  return [name, section, `p. ${page}`].filter(Boolean).join(", ");
+  return [name, section, figure, `p. ${page}`].filter(Boolean).join(", ");
 }
 
 const isPrivate = ({ text, note, prompt }: BriefItem): boolean =>

@@ -45,7 +45,7 @@ export class PageHighlights {
       }
       this.refresh();
     };
-    this.#nearness = new IntersectionObserver(follow, { root: scroller, rootMargin: "50%" });
+    this.#nearness = new IntersectionObserver(follow, { root: scroller, rootMargin: "20%" });
     addPainter((name, ranges) => this.#paint(name, ranges));
   }
 

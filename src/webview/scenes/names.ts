@@ -29,7 +29,7 @@ function* namesIn(block: Element, colours: Cast): Generator<Name> {
  */
 export function colourNames(page: Element, coloursOf: (block: Element) => Cast | undefined): () => void {
   if (!("highlights" in CSS)) return () => undefined;
-  const byHue = new Map<string, Highlight>(tintHues.map((hue) => [hue, new Highlight()]));
+  const byHue = new Map<string, Set<AbstractRange>>(tintHues.map((hue) => [hue, new Set()]));
   const near = new Map<Element, readonly Name[]>();
   const paint = (entries: readonly IntersectionObserverEntry[]): void => {
     for (const { target, isIntersecting } of entries) {
@@ -38,7 +38,7 @@ export function colourNames(page: Element, coloursOf: (block: Element) => Cast |
       near.set(target, names);
       for (const [hue, range] of names) byHue.get(hue)?.add(range);
     }
-    for (const [hue, highlight] of byHue) paintHighlight(`name-${hue}`, highlight);
+    for (const [hue, ranges] of byHue) paintHighlight(`name-${hue}`, [...ranges]);
   };
   const observer = new IntersectionObserver(paint, { root: document, rootMargin: MARGIN });
   const blocks = page.querySelectorAll(".body p[data-block]:not(:is(.closing, .point, .folded) *)");

@@ -12,7 +12,7 @@ import { step } from "../../editor/step";
 import { WAIT_MS } from "../../editor/timeouts";
 import { textOf } from "../../papers/read-pdf";
 import { siteProject } from "../../site-project";
-import { printed } from "../paper-parts";
+import { dragOverIntroduction, printed } from "../paper-parts";
 
 test.runIf(isFirefoxAvailable())("in Firefox, a member reads, plays, annotates, leads and prints", async () => {
   const project = siteProject();
@@ -63,8 +63,13 @@ test.runIf(isFirefoxAvailable())("in Firefox, a member reads, plays, annotates, 
     await press(/^Paper/);
     const [chooser] = await Promise.all([page.waitForFileChooser(), press(/Read your copy here/)]);
     await chooser.accept([join(project.root, "mine.pdf")]);
-    const heading = await shown('[aria-busy="false"] .textLayer span::-p-text(Introduction)').waitHandle();
-    await heading.evaluate((span) => getSelection()?.selectAllChildren(span));
+    await shown('[aria-busy="false"] .textLayer span::-p-text(Introduction)').wait();
+    const { from, to, text } = await page.evaluate(dragOverIntroduction);
+    await page.mouse.move(from.x, from.y);
+    await page.mouse.down();
+    await page.mouse.move(to.x, to.y, { steps: 4 });
+    await page.mouse.up();
+    expect(await page.evaluate(() => getSelection()?.getRangeAt(0).toString())).toBe(text);
     await press(/^Note$/);
     await shown(".note-editor textarea").wait();
     await page.keyboard.type("Why here?");

@@ -9,7 +9,7 @@ import { WAIT_MS } from "../../editor/timeouts";
 import { step } from "../../editor/step";
 import { isWebKitAvailable, openWebKit, type WebKitPage } from "../../editor/webkit";
 import { siteProject } from "../../site-project";
-import { printed } from "../paper-parts";
+import { dragOverIntroduction, printed } from "../paper-parts";
 import { lampSession } from "./site-parts";
 
 /** Runs in the page. */
@@ -126,21 +126,28 @@ describe.runIf(isWebKitAvailable())("in WebKit", () => {
         await page.waitFor(
           "//*[@aria-busy='false']//*[contains(@class, 'textLayer')]//span[contains(., 'Introduction')]",
         );
-        await page.evaluate(() => {
-          const spans = [...document.querySelectorAll(".textLayer span")];
-          getSelection()?.selectAllChildren(spans.find((span) => span.textContent.includes("Introduction"))!);
-        });
+        await page.waitFor("//*[@class='slices']");
+        const { from, to, text } = await page.evaluate(dragOverIntroduction);
+        await page.drag(from, to);
         await page.click("//button[.='Highlight']");
-        await expect.poll(marked, { timeout: WAIT_MS }).toContain("Introduction");
+        await expect.poll(marked, { timeout: WAIT_MS }).toBe(text);
         await page.goto(`${address}?again#/read/raft`);
         await expect.poll(marked, { timeout: WAIT_MS }).toContain("Introduction");
       },
     );
 
-    await step("the highlight has its colour, although WebKit does not inherit it", async () => {
+    await step("a highlight in the guide has its colour, although WebKit does not inherit it", async () => {
+      await page.click("//*[contains(@class, 'to-guide')]");
+      await page.waitFor("//p[@data-block]");
+      await page.evaluate(() => {
+        const words = document.querySelector(".body p[data-block]")!;
+        words.scrollIntoView({ block: "center" });
+        getSelection()?.selectAllChildren(words);
+      });
+      await page.click("//button[.='Highlight']");
       const colour = () =>
         page.evaluate(() => {
-          const words = document.querySelector(".textLayer span");
+          const words = document.querySelector(".body p[data-block]");
           return words && getComputedStyle(words, "::highlight(note-highlight)").backgroundColor;
         });
       await expect.poll(colour, { timeout: WAIT_MS }).toBe("rgba(255, 204, 0, 0.32)");

@@ -146,6 +146,14 @@ readings:
 export const openPaper = (pdf: Uint8Array | undefined, options: SessionOptions = {}, session = unguided) =>
   openSession(session, { viewport: { width: 1392, height: 1100 }, reading: "island", pdf, ...options });
 
+/** Like `openPaper`, for a reader who has chosen whole pages. */
+export const openWholePages = (pdf: Uint8Array | undefined, options: SessionOptions = {}, session = unguided) =>
+  openPaper(
+    pdf,
+    { prepare: (page) => page.addInitScript(() => localStorage.setItem("idsrg one column", "false")), ...options },
+    session,
+  );
+
 /** Opens a PDF that belongs to no session, as a click in the Explorer does. */
 export async function openPdf(pdf: Uint8Array, options: EditorOptions = {}) {
   const editor = await startEditor({ ...options, files: { [pdfPath]: pdf } });

@@ -183,7 +183,7 @@ async function expectAgreement(editor: Editor, model: Model, pages: readonly Pag
       const marks = [...model.values()].filter((each) => each.colour === colour);
       expect(unspaced(painted), `${colour ?? "notes"}, ${where}`).toEqual(unspaced(marks.map(textOf)));
     }
-    const cards = await page.locator(":is(.notes-column, .body) [data-note]").evaluateAll((all) =>
+    const cards = await page.locator(":is(:is(.notes-column, .inline-notes), .body) [data-note]").evaluateAll((all) =>
       all.map((card) => ({
         id: card.getAttribute("data-note") ?? "",
         quotation: card.querySelector(".note-quote")?.textContent.slice(1, 40).replace("”", "") ?? "",

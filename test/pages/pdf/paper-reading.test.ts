@@ -20,12 +20,12 @@ import {
   shownPage,
   useTool,
 } from "../paper-parts";
-import { openPaper, pdfPath } from "../session-page";
+import { openWholePages, pdfPath } from "../session-page";
 import { replacePdf } from "./replace-pdf";
 
 test("passages and areas are annotated, and exported in the PDF and the brief", async () => {
   const exported: Uint8Array[] = [];
-  const { page, call, editor, sent, storedNotes } = await openPaper(ledger(), {
+  const { page, call, editor, sent, storedNotes } = await openWholePages(ledger(), {
     intercept: {
       exportBrief: () => ({}),
       saveExport: ({ bytes }) => {
@@ -172,7 +172,7 @@ test("figures, citations and sections are previewed", async () => {
     followed.push(target);
     return {};
   };
-  const opened = await openPaper(ledger(), {
+  const opened = await openWholePages(ledger(), {
     intercept: {
       cited: ({ entry }) => (entry.includes("Müller") ? { guide: "lamps" } : {}),
       openSession: ({ session }) => record(session),

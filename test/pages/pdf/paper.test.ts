@@ -19,7 +19,7 @@ import {
   shownPage,
   useTool,
 } from "../paper-parts";
-import { openPaper, pdfPath } from "../session-page";
+import { openWholePages, pdfPath } from "../session-page";
 
 /** Selects from one piece of the paper's text to another with the pointer. */
 async function drag(page: Page, from: string, to: string): Promise<void> {
@@ -35,7 +35,7 @@ async function drag(page: Page, from: string, to: string): Promise<void> {
 }
 
 test("a paper is read, searched and annotated, and its notes follow it into another edition", async () => {
-  const { page, call, editor } = await openPaper(printed);
+  const { page, call, editor } = await openWholePages(printed);
   await editor.settled();
 
   await step("a drag that starts beside a line and ends off the page selects just its column's lines", async () => {

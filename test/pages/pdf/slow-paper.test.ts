@@ -109,10 +109,10 @@ test("a long paper with many notes is usable before all of it has been read", as
   });
 
   await step("only nearby notes get cards", async () => {
-    await page.locator('.notes-column [data-note="n-0-0"]').waitFor({ state: "attached" });
-    expect(await page.locator(".notes-column .note").count()).toBeLessThan(notes.length / 2);
+    await page.locator(':is(.notes-column, .inline-notes) [data-note="n-0-0"]').waitFor({ state: "attached" });
+    expect(await page.locator(":is(.notes-column, .inline-notes) .note").count()).toBeLessThan(notes.length / 2);
     const last = notes.at(-1) ?? expect.fail();
     await call("showPaper", { reading: "island", note: last.id });
-    await page.locator(`.notes-column [data-note="${last.id}"]`).waitFor();
+    await page.locator(`:is(.notes-column, .inline-notes) [data-note="${last.id}"]`).waitFor();
   });
 });

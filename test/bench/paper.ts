@@ -1,6 +1,7 @@
 // `npm run bench paper` does what a reader does all evening, in both layouts and in pdf.js's own viewer, and prints the
 // main thread's CPU time for each action. Each paper has 50 notes, ten of its pages have been read, and a simulation is
-// beside it. pdf.js has the same viewport, with a bare text box beside it.
+// beside it, paused except in the rows that say otherwise.
+// pdf.js has the same viewport, with a bare text box beside it.
 //
 // PAPERS names a folder of PDFs, which should include a scan; without it, one paper is generated. ONLY is a regular
 // expression for the actions to measure, and PROFILE=1 also prints where the time goes.
@@ -13,7 +14,7 @@ import { inferPageLabels } from "../../src/reading/papers/page-labels";
 import { launchBrowser } from "../editor/browser";
 import { MainThread, restyledElements, type TraceEvent } from "../editor/main-thread";
 import { projectRoot } from "../editor/paths";
-import { textIsRead, useTool } from "../pages/paper-parts";
+import { besideText, playBeside, textIsRead, useTool } from "../pages/paper-parts";
 import { openSessionIn, shipped } from "../pages/session-page";
 import { longIsland } from "../papers/island";
 import { makePdf } from "../papers/make-pdf";
@@ -162,7 +163,9 @@ const prepare = (page: Page) => page.emulateMedia({ reducedMotion: "reduce" });
 
 async function inOurs(name: string, pdf: Buffer, layout: string): Promise<Costs> {
   // Any other paper stands in for f4, and has no switches.
-  const [number, reading, lab] = name.includes("clocks") ? [4, "lamport-clocks", "clocks"] : [3, "muralidhar-f4", "f4"];
+  const [number, reading, lab, scenario] = name.includes("clocks")
+    ? [4, "lamport-clocks", "clocks", "telephone"]
+    : [3, "muralidhar-f4", "f4", "lost-disk"];
   const notes = await notesOn(pdf, reading);
   const { page, window, call } = await openSessionIn(browser, shipped(number), {
     viewport,
@@ -189,7 +192,13 @@ async function inOurs(name: string, pdf: Buffer, layout: string): Promise<Costs>
   await reader.type("key");
   await page.keyboard.press("Control+Enter");
   await reader.moveAbout();
-  void [window, lab];
+  await page.getByRole("button", { name: "Write a note" }).click();
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  await playBeside(page, { lab, scenario });
+  await besideText(page).getByRole("button", { name: "Pause" }).waitFor();
+  await page.locator(".read-paper .note-editor > textarea").focus();
+  await reader.type("key, playing", "quorum", false);
+  await reader.scroll("scroll, playing", false);
   await window.close();
   return reader.costs;
 }
@@ -264,7 +273,8 @@ try {
       row(title, [baseline?.toFixed(0) ?? "", ...cells, String(aim ?? "")]);
     };
     row(`${name}, ms`, ["baseline", "one column", "ratio", "whole pages", "ratio", "aim"]);
-    for (const action of layouts[0].keys()) compare(action, action, theirs.get(action), aims[action]);
+    for (const action of layouts[0].keys())
+      compare(action, action, theirs.get(action.replace(", playing", "")), aims[action]);
     compare("key, against a guide", "key", guide, 2);
   }
 } finally {

@@ -5,6 +5,7 @@ import { boxStyle, htmlElement } from "../platform/html-element";
 import { addPainter } from "../platform/paint-highlight";
 import { pixelsPerUnit } from "./page-view";
 import type { PageMap } from "./page-map";
+import { moveLayers } from "./stream/show-stack";
 
 interface Mark {
   readonly range: AbstractRange;
@@ -112,6 +113,8 @@ export class PageHighlights {
     page.layout = layout;
     const stale = page.isNear && !text.hidden ? marks.filter(({ isMeasured }) => !isMeasured) : [];
     if (stale.length === 0) return [];
+    // A text layer is shown a moment before the viewer hears of it, and would otherwise be laid out twice.
+    moveLayers(view, this.#map.stackOf(view));
     const corner = sheet.getBoundingClientRect();
     return stale.map((mark) => {
       mark.isMeasured = true;

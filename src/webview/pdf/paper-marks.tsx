@@ -24,7 +24,7 @@ export function PaperMarks({ paper }: { readonly paper: OpenPaper }): JSX.Elemen
     <>
       {blocks.flatMap(({ page, isLeftColumn, ...block }) => {
         const { left, right } = map.position(page, 0, undefined);
-        const x = isLeftColumn || map.isStream ? left : right - 3;
+        const x = map.isStream ? 0 : isLeftColumn ? left : right - 3;
         return map
           .rectangles(page, { ...block, right: block.left + 1 })
           .map(({ top, height }) => <div class="section-extent" style={boxStyle(new DOMRect(x, top, 3, height))} />);

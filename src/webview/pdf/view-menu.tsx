@@ -6,6 +6,7 @@ import { Menu, type MenuItem } from "../ui/menu";
 import type { OpenPaper } from "./paper-actions";
 
 const label = "Size and layout";
+const groupTitles = { size: "Size", layout: "Layout", colours: "Colours" };
 
 export function ViewMenu({ paper }: { readonly paper: OpenPaper }): JSX.Element {
   const { state, viewer, actions } = paper;
@@ -52,7 +53,7 @@ export function ViewMenu({ paper }: { readonly paper: OpenPaper }): JSX.Element 
       >
         <span aria-hidden="true" />
       </button>
-      {isOpen && button.current && <Menu {...{ label, items, close }} handle={button.current} />}
+      {isOpen && button.current && <Menu {...{ label, items, close, groupTitles }} handle={button.current} />}
     </>
   );
 }

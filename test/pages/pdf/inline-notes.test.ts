@@ -117,6 +117,29 @@ test("a note sits under its paragraph, for the eye, the keyboard and a screen re
     await page.keyboard.press("Escape");
   });
 
+  await step("an area is resized by a handle, and its note moves under it", async () => {
+    const drag = async (x: number, y: number, across: number, down: number): Promise<void> => {
+      await page.mouse.move(x, y);
+      await page.mouse.down();
+      await page.mouse.move(x + across, y + down);
+      await page.mouse.up();
+      await editor.settled();
+    };
+    await useTool(page, "Write a note on an area");
+    await drag(100, 500, 200, 60);
+    await page.keyboard.type("Too short");
+    await page.keyboard.press("Control+Enter");
+    await editor.settled();
+    const area = page.locator(".area-mark").first();
+    const before = (await area.boundingBox())!;
+    await card(page, "Too short").getByRole("button", { name: "Adjust" }).press("Enter");
+    await drag(before.x + before.width, before.y + before.height, 50, 200);
+    const after = (await area.boundingBox())!;
+    expect([after.x, after.width]).toEqual([expect.closeTo(before.x, -1), expect.closeTo(before.width + 50, -1)]);
+    expect(after.height).toBeGreaterThan(before.height + 50);
+    expect(await topOf(card(page, "Too short"))).toBeGreaterThan(after.y + after.height - 2);
+  });
+
   await step("the mouse's Back and Forward buttons retrace a jump", async () => {
     await call("showPaper", { reading: "island", place: "p. 135" });
     await editor.settled();

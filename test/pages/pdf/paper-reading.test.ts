@@ -145,6 +145,7 @@ test("passages and areas are annotated, and exported in the PDF and the brief", 
     await besideText(page).getByRole("img", picture).first().waitFor();
     await openPart(page, "Notes");
     await page.locator(".brief-entry").getByRole("img", picture).first().waitFor();
+    await page.locator(".brief-entry").getByText("Figure 8, p. 1").first().waitFor();
     await page.getByRole("button", { name: "Export…" }).click();
     await eventually(() => JSON.stringify(sent("exportBrief"))).toContain('"picture":"data:image/png;base64,');
   });

@@ -10,6 +10,8 @@ export interface PictureTarget {
   readonly key: string;
   /** The accessible name, including the state: "Rack 3 of Cell A, failed". */
   readonly label: string;
+  /** Whether a click selects the target instead of acting. */
+  readonly selects?: boolean;
   /** Actions of nodes. Only those that the model allows at the current step are offered. */
   readonly actions: readonly Extract<NetAction<unknown>, { readonly node: NodeId }>[];
 }

@@ -33,8 +33,8 @@ interface MoveButton {
   readonly isChosen?: boolean;
 }
 
-/** Draws a row of buttons that each play a move, from the left edge of `row`. */
-export function moveButtons(buttons: readonly MoveButton[], row: Box, font: Font): Marks {
+/** Draws a row of buttons that play moves, from the left edge of `row`. With a `group`, they are radio buttons. */
+export function moveButtons(buttons: readonly MoveButton[], row: Box, font: Font, group?: string): Marks {
   let x = row.x;
   return buttons.map(({ label, move, isChosen = false }) => {
     const box = { ...row, x, width: measureText(label, font) + row.height * 0.8 };
@@ -43,7 +43,7 @@ export function moveButtons(buttons: readonly MoveButton[], row: Box, font: Font
     return [
       rect(box, { fill: isChosen ? "orange" : "paper", stroke: "orange", weight: 1.5, radius: box.height / 2 }),
       text(centre, label, { ...font, colour: isChosen ? "paper" : "orange", align: "middle" }),
-      target(`move ${move}`, box, label, move),
+      { ...target(`move ${move}`, box, label, move), ...(group !== undefined && { choice: { group, isChosen } }) },
     ];
   });
 }

@@ -138,7 +138,7 @@ function draw(quorums: Quorums, view: kit.PictureView<Quorums>): kit.Marks {
       drawIslander(at, quorums, { x: left + at * pitch + 8, y: top + 4, width: pitch - 16, height: height - 8 }),
     ),
     kit.text({ x: row.x - 10, y: row.y + row.height / 2 }, "Each loop holds", { size: small, align: "end" }),
-    kit.moveButtons(buttons, row, { size: small + 1, bold: true }),
+    kit.moveButtons(buttons, row, { size: small + 1, bold: true }, "Each loop holds"),
   ];
 }
 

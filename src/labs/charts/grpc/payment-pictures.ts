@@ -126,7 +126,7 @@ function drawPrograms(layout: Layout, language: Language): Marks {
   return [
     drawProgram(layout, "shop", shopCode[language]),
     drawProgram(layout, "server", serverCode),
-    moveButtons(buttons, row, { size }),
+    moveButtons(buttons, row, { size }, "The shop's language"),
     tag(server, orange("Go")),
   ];
 }

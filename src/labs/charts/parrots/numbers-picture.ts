@@ -97,7 +97,7 @@ function draw(data: Renumbering, view: kit.PictureView<Renumbering>): kit.Marks 
   return [
     data.withNumbers !== undefined && [
       !isSmall && kit.text({ x: beside.x, y: buttons.y - 16 }, "Show the text as", label),
-      kit.moveButtons(choices, buttons, { size: isSmall ? 13 : 17 }),
+      kit.moveButtons(choices, buttons, { size: isSmall ? 13 : 17 }, "Show the sentence as"),
     ],
     kit.text({ x: beside.x, y: quoteTop }, "What you read", { ...label, bold: true }),
     quote.marks.slice(0, 2),

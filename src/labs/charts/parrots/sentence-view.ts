@@ -125,13 +125,22 @@ export function drawSentence(scraps: readonly TracedScrap[], view: ChartView, ar
   const belowHeight = isStacked ? 76 : 100;
   const stripsEnd = bottomOf(strips.at(-1));
   const cardsEnd = view.height - belowHeight;
-  // A low picture quotes only the two pages that meet at the seam, and the lowest only the second of them.
-  const cardCount = isStacked ? clamp(Math.floor((cardsEnd - stripsEnd) / minCardPitch), 1, maxCards) : maxCards;
-  const first = clamp(cardCount === 1 ? seam : seam - 1, 0, Math.max(scraps.length - cardCount, 0));
-  const quoted = scraps.slice(first, first + cardCount);
+  const first = clamp(seam - 1, 0, Math.max(scraps.length - maxCards, 0));
+  const quoted = scraps.slice(first, first + maxCards);
+  // A low picture has its pages side by side, in smaller type.
+  const isLow = isStacked && cardsEnd - stripsEnd < quoted.length * minCardPitch;
   const cards = quoted.map((_, at): Box => {
+    if (isLow) {
+      const pitch = (width + 6) / quoted.length;
+      return {
+        x: 1 + at * pitch,
+        y: stripsEnd + 12,
+        width: pitch - 6,
+        height: Math.min(cardsEnd - stripsEnd - 6, 116),
+      };
+    }
     if (isStacked) {
-      const pitch = Math.min((cardsEnd - stripsEnd - 10) / cardCount, 84);
+      const pitch = Math.min((cardsEnd - stripsEnd - 10) / quoted.length, 84);
       return { x: 1, y: stripsEnd + 14 + at * pitch, width, height: pitch - 6 };
     }
     const pitch = (width + 14) / quoted.length;
@@ -142,10 +151,15 @@ export function drawSentence(scraps: readonly TracedScrap[], view: ChartView, ar
   const pages = quoted.map((scrap, at) => {
     const card = cards[at] as Box;
     const strip = strips.findLast((one) => one.scrap === first + at);
-    const flows = !isStacked && strip !== undefined && bottomOf(strip) === stripsEnd;
+    const flows = (isLow || !isStacked) && strip !== undefined && bottomOf(strip) === stripsEnd;
     const marks = [
       flows && path(ribbon(strip, card), { fill: pale(hueOf(scrap), 0.13) }),
-      drawPageCard(scrap, scraps[first + at + 1]?.overlap ?? 0, card, isStacked ? 15 : card.width < 230 ? 16 : 21),
+      drawPageCard(
+        scrap,
+        scraps[first + at + 1]?.overlap ?? 0,
+        card,
+        isLow ? 14 : isStacked ? 15 : card.width < 230 ? 16 : 21,
+      ),
     ];
     return group(marks, { opacity: shownOf(first + at) });
   });

@@ -118,8 +118,8 @@ function draw({ starts, chosen, context, scraps }: Stitching, view: ChartView): 
   const again = { label: "Another ending", move: anotherEnding };
   return [
     !isSmall && text({ x: beside.x, y: top - 16 }, "Pick a start", { size: 15, colour: "muted" }),
-    moveButtons(choices.slice(0, 2), row(0), font),
-    moveButtons(choices.slice(2), row(1), font),
+    moveButtons(choices.slice(0, 2), row(0), font, "Pick a start"),
+    moveButtons(choices.slice(2), row(1), font, "Pick a start"),
     moveButtons([again], { ...row(2), height: Math.min(row(2).height, 34) }, { size: isSmall ? 13 : 15, bold: true }),
     marks,
     left &&

@@ -104,7 +104,7 @@ export default protocol<AntiEntropyTypes>({
   ending,
   play,
   featured: ["two-meet", "who-wins", "forty-five", "line"],
-  tints: ["Canada 1", "Tokyo 1"],
+  tints: ["Canada 1", "Tokyo 1", "Seoul 1"],
   exhibits: antiEntropyExhibits,
   links: linksOf,
   status,

@@ -54,7 +54,14 @@ function updateCell(node: NodeId, sequence: number, view: Facts) {
   const shape = view.live
     ? ({ size: "small", width: 2 } as const)
     : ({ size: rowCount(view) > 1 ? "medium" : "large", width: 1.3 } as const);
-  const look = { ...shape, text: updateName(update), short: `${sequence}`, tint: "update" };
+  const isLowest = sequence === shownUpdates(view).at(-1);
+  const older = isLowest ? state.history.filter((one) => sequenceOf(one) < sequence).length : 0;
+  const text = older > 0 ? `${updateName(update)} + ${older} older` : updateName(update);
+  if (view.live && sequence === shownUpdates(view)[0] && roleOf(node, view) === "removed" && !state.member) {
+    const click = { label: `Let ${node} rejoin`, prompt: "Rejoin", node, requests: [{ type: "rejoin" }] };
+    return cell(id, { ...shape, state: "unused", click });
+  }
+  const look = { ...shape, text, short: `${sequence}`, tint: "update" };
   if (!state.member)
     return cell(id, held === undefined ? { ...shape, state: "unused" } : { ...look, state: "discarded" });
   if (held !== undefined) {

@@ -69,7 +69,7 @@ export const laneHead = (id: string, process: number, view: ClocksView, mood?: M
   isCrowded(view) ? draw.cell(id, { text: id, tint: id, size: "small", state: "context" }) : friend(id, process, mood);
 
 /** Draws an event with its timestamp, by default in the colour of its process. */
-export function disc(event: PlottedEvent, view: ClocksView, look?: Pick<CellMark, "state" | "tint">): Pin {
+export function disc(event: PlottedEvent, view: ClocksView, look?: Pick<CellMark, "state" | "tint" | "click">): Pin {
   const { clock, process } = event.stamp;
   const mark = draw.cell(markOf(event), {
     text: `${clock}`,

@@ -107,7 +107,8 @@ function journeyOf(packet: Packet<unknown>, traffic: Traffic): Journey | undefin
   const own = traffic.board.message?.(packet.message, packet.from, packet.to, packet.id) ?? {};
   if (own.hidden) return undefined;
   const isBlocked = isCut(world, packet.from, packet.to);
-  const isMark = (id: string | undefined): id is string => id !== undefined && canvas.subjects.has(id) && !isBlocked;
+  const isOnLink = isBlocked && !own.keepsEnds;
+  const isMark = (id: string | undefined): id is string => id !== undefined && canvas.subjects.has(id) && !isOnLink;
   const from = isMark(own.from) ? own.from : portOf(packet.from, canvas);
   const to = isMark(own.to) ? own.to : portOf(packet.to, canvas);
   const look = {
@@ -118,7 +119,7 @@ function journeyOf(packet: Packet<unknown>, traffic: Traffic): Journey | undefin
     to,
   };
   const carriesValue = !own.quiet && ((own.from ?? packet.from) !== packet.from || own.icon !== undefined);
-  const given = isBlocked ? blockedRoute(packet, traffic) : canvas.arrowRoutes.get(routeKey(from, to));
+  const given = isOnLink ? blockedRoute(packet, traffic) : canvas.arrowRoutes.get(routeKey(from, to));
   if (given) return { packet, look, isBlocked, hasArrow: !isBlocked, carriesValue, route: given };
   const style = own.route ?? routeStyleOf(canvas.subjects.get(from), canvas.subjects.get(to));
   const route = routeBetween(from, to, canvas, { style });

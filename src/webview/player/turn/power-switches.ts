@@ -3,6 +3,7 @@ import { nodeMoves } from "../../../lab-kit/play/offers";
 import type { Move } from "../../../lab-kit/public/contract";
 import type { Diagram } from "../../../views/diagram/diagram";
 import { findSwitchBerth } from "../../../views/diagram/live/berths";
+import { shapesIn } from "../../../views/diagram/live/free-space";
 import type { Rect } from "../../../views/draw/geometry";
 import type { MoveSource } from "../clicks";
 
@@ -15,13 +16,19 @@ export interface PowerSwitch {
 /** Among more nodes than this, the switches would hide the picture. Pointing at a node still offers its crash. */
 const NODES_MAX = 8;
 
+/** A crashed node's switch lies on the sign of its crash. */
+function crashSignOf(node: string, diagram: Diagram): Rect | undefined {
+  const sign = shapesIn(diagram).find(({ key }) => key === `${node} down`);
+  return sign?.kind === "box" ? sign : undefined;
+}
+
 export function placeSwitches(source: MoveSource, diagram: Diagram): readonly PowerSwitch[] {
   if (diagram.nodes.length > NODES_MAX) return [];
   const switches: PowerSwitch[] = [];
   for (const drawn of diagram.nodes.filter(({ paused }) => !paused)) {
     const move = nodeMoves(source, drawn.node).find(({ kind }) => kind === "crash" || kind === "restart");
     const others = switches.map(({ rect }) => rect);
-    const rect = move && findSwitchBerth(drawn, diagram, others);
+    const rect = move && (drawn.up ? findSwitchBerth(drawn, diagram, others) : crashSignOf(drawn.node, diagram));
     if (move && rect) switches.push({ node: drawn.node, move, rect });
   }
   return switches;

@@ -44,7 +44,7 @@ const totalOf = (slots: readonly Slot[]): number => sum(slots.map(({ width }) =>
 const naturalSlots = (offers: readonly Offer[]): readonly Slot[] =>
   offers.map((offer) => ({ ...offer, width: widthOf(offer.text) }));
 
-/** Gives a slot to as many offers as fit. The last of them may wrap, if it is the only one or that avoids a menu. */
+/** Gives a slot to as many offers as fit. The last of them may wrap, if there are few or that avoids a menu. */
 function firstSlots(offers: readonly Offer[], room: number): readonly Slot[] {
   for (let count = offers.length; count > 0; count--) {
     const slots = naturalSlots(offers.slice(0, count));
@@ -52,7 +52,7 @@ function firstSlots(offers: readonly Offer[], room: number): readonly Slot[] {
     const spare = room - totalOf(slots) - (isAll ? 0 : MENU_WIDTH);
     if (spare >= 0) return slots.map((slot) => ({ ...slot, width: slot.width + Math.min(spare / count, SLACK_MAX) }));
     const squeezed = slots.map((slot, at) => (at === count - 1 ? { ...slot, width: slot.width + spare } : slot));
-    if ((isAll || count === 1) && squeezed.every(({ text, width }) => wrappedWidthOf(text) <= width)) return squeezed;
+    if ((isAll || count <= 2) && squeezed.every(({ text, width }) => wrappedWidthOf(text) <= width)) return squeezed;
   }
   return [];
 }
@@ -86,7 +86,7 @@ function firstGroups(listed: readonly Owner[], width: number, scale: number): re
   const total = width - GAP * (owners.length - 1);
   // Peers tend to get each other's requests later, so they have equal shares if those are enough.
   const equal = total / owners.length;
-  const shares = Math.max(...wanted) <= equal ? wanted.map(() => equal) : fairShares(wanted, total);
+  const shares = Math.max(...wanted) + MENU_WIDTH <= equal ? wanted.map(() => equal) : fairShares(wanted, total);
   return owners.map((owner, at) =>
     centredGroup(owner, sum(shares.slice(0, at)) + at * GAP, shares[at] ?? 0, nameWidthOf(owner)),
   );

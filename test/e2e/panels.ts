@@ -195,7 +195,7 @@ export async function yourTurn(lab: Frame): Promise<void> {
   await lab.locator(".player.turn").waitFor();
 }
 
-export const situation = (lab: Frame): Locator => lab.getByRole("status", { name: "Situation" });
+export const situation = (lab: Frame): Locator => outcome(lab).locator("[aria-live] > p");
 
 /** The hint or the verdict on the user's attempt, with its buttons. */
 export const outcome = (lab: Frame): Locator => lab.getByRole("region", { name: "Your attempt" });
@@ -283,8 +283,11 @@ export const scenarioButton = (lab: Frame): Locator => lab.getByRole("button", {
 export async function chooseScenario(lab: Frame, title: string): Promise<void> {
   await scenarioButton(lab).click();
   const item = lab.getByRole("menuitem", { name: title, exact: true });
-  if ((await item.count()) === 0) await lab.getByRole("menuitem", { name: "more runs" }).click();
-  await item.click();
+  await lab.getByRole("menu", { name: "Runs" }).waitFor();
+  if ((await item.count()) > 0) return item.click();
+  await lab.page().keyboard.press("Escape");
+  await (await options(lab)).getByRole("button", { name: "About this simulation" }).click();
+  await toolSheet(lab, "About this simulation").getByText(title, { exact: true }).click();
 }
 
 /** Returns the current step; 0 is the start. */

@@ -2,7 +2,7 @@
 import { useLayoutEffect, useRef } from "preact/hooks";
 
 /** Classes that are added one after another until the text fits. `is-brief` hides what the card can do without. */
-const STEPS = ["is-small", "is-brief", "is-tiny"] as const;
+const STEPS = ["has-small-title", "is-small", "is-brief", "is-tiny"] as const;
 
 function fit(card: HTMLElement): void {
   const overflows = (): boolean => card.scrollHeight > card.clientHeight;

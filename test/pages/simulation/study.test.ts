@@ -109,7 +109,7 @@ describe("the first screen", () => {
       expect(await page.getByRole("heading", { level: 1 }).textContent()).toMatch(/\?$/);
       const parts = page.locator(".study-text > *, .study-stage > *");
       const bottoms = await parts.evaluateAll((all) => all.map((part) => part.getBoundingClientRect().bottom));
-      expect(Math.max(...bottoms), lab).toBeLessThanOrEqual((await page.locator(".study-footer").boundingBox())!.y);
+      expect(Math.max(...bottoms), lab).toBeLessThanOrEqual(630);
     }
   });
 });

@@ -4,6 +4,7 @@ import { expect, onTestFinished, test } from "vitest";
 import { findLab } from "../../../src/labs/index";
 import {
   act,
+  chooseScenario,
   cursor,
   eventually,
   expectCursor,
@@ -29,6 +30,9 @@ const editor = { width: 932, height: 630 };
 
 const message = (lab: Frame, name: string): Locator => stage(lab).getByRole("button", { name: `Message ${name}` });
 
+const requestButton = (lab: Frame, name: string): Locator =>
+  lab.getByRole("group", { name: "Requests" }).getByRole("button", { name });
+
 /** Counts the frames that the page requests while the browser shows ten. */
 const requestedFrames = (lab: Frame): Promise<number> =>
   lab.evaluate(async () => {
@@ -51,15 +55,24 @@ test("Paxos is played to its goal with single clicks, and the picture keeps its 
   await step("it waits for one request, and then tells what followed", async () => {
     await setSpeed(lab, 4);
     expect(await cursor(lab)).toBe(0);
-    await outcome(lab).getByRole("button", { name: "Propose tea at Oslo" }).click();
-    await situation(lab).getByText("Every server knows that tea is chosen.").waitFor();
+    await requestButton(lab, "Propose tea at Oslo").click();
+    await lab
+      .getByRole("log")
+      .getByText(/tea is chosen/i)
+      .first()
+      .waitFor();
     await lab.getByRole("log").getByText("You: Propose tea at Oslo").waitFor();
     expect(await findings(lab.page(), "the first act")).toEqual([]);
   });
   await step("a goal sets itself up", async () => {
-    await outcome(lab).getByRole("button", { name: "Now break it" }).click();
+    await lab.getByRole("button", { name: "Break it", exact: true }).click();
+    await outcome(lab)
+      .getByRole("button", { name: /^Goals/ })
+      .click();
     await outcome(lab).getByRole("button", { name: "Overturn a value that has been chosen" }).click();
-    await outcome(lab).getByText("The clock is waiting").waitFor();
+    await situation(lab)
+      .getByText(/Time has stopped/)
+      .waitFor();
   });
   await step("a button, a line and a message each take one click", async () => {
     const line = (await stage(lab).getByRole("button", { name: "Link Rome–Lima" }).boundingBox())!;
@@ -67,7 +80,7 @@ test("Paxos is played to its goal with single clicks, and the picture keeps its 
     await stage(lab).getByRole("button", { name: "Link Rome–Lima, cut" }).waitFor({ state: "attached" });
     await message(lab, "“tea is chosen”, Oslo to Rome").click();
     await message(lab, "“tea is chosen”, Oslo to Rome, held").waitFor();
-    await stage(lab).getByRole("button", { name: "Propose coffee at Rome" }).click();
+    await requestButton(lab, "Propose coffee at Rome").click();
     const playOn = outcome(lab).getByRole("button", { name: "Play on" });
     if (await playOn.isVisible()) await playOn.click();
   });
@@ -90,7 +103,7 @@ test("Paxos is played to its goal with single clicks, and the picture keeps its 
     await node(lab, "Doha").waitFor();
     await lab.getByRole("log").getByText("You: Propose coffee at Rome").waitFor();
     await transport(lab, "Start over").click();
-    await eventually(() => lab.locator(".goal-list .is-won").count()).toBe(1);
+    await eventually(() => lab.locator(".goals-toggle .is-won").count()).toBe(1);
   });
   await step("the pane is no smaller than the layout tests assume", async () => {
     const windows = [{ width: 1440, height: 900 }, { width: 1000, height: 700 }, editor];
@@ -160,8 +173,10 @@ test("the opening story plays into a turn, which can be paused, stepped both way
   await scrubber(lab).press("ArrowLeft");
   await eventually(() => requests.count()).toBe(2);
   await transport(lab, "Step").click();
-  await lab
-    .getByRole("log")
+  await (
+    await sidePanel(lab, "The run so far")
+  )
+    .locator("li:not(.is-ahead)")
     .getByText(/^You: Drop/)
     .waitFor();
   await act(lab, node(lab, "S3"), "Show its state");
@@ -195,26 +210,78 @@ test("a rule's proposal takes the run's place, and the guess outlasts the player
   await transport(lab, "Next").waitFor();
 });
 
-test("the title lists the featured runs and the challenges, and the other runs unfold", async () => {
+test("the title lists the featured runs, and “About this simulation” the others", async () => {
   const described = findLab("raft")!;
   const runs = described.scenarios.filter(({ goal }) => !goal);
-  const challenges = described.play.challenges;
   const featured = described.featured!.flatMap((id) => runs.filter((one) => one.id === id));
   const lab = await openLab(raft, beside);
   await scenarioButton(lab).click();
   const items = lab.getByRole("menuitem");
-  expect(await items.allTextContents()).toEqual([
-    ...featured.map(({ title }) => title),
-    `${runs.length - featured.length} more runs…`,
-    ...challenges.map(({ title }) => title.replace(/\.$/, "")),
-  ]);
-  expect(await lab.getByRole("group", { name: "Goals" }).getByRole("menuitem").count()).toBe(challenges.length);
+  expect(await items.allTextContents()).toEqual(featured.map(({ title }) => title));
   expect(await items.and(lab.locator("[aria-current]")).allTextContents()).toEqual([
     await scenarioButton(lab).textContent(),
   ]);
   expect(await findings(lab.page(), "the title's menu")).toEqual([]);
-  await items.filter({ hasText: "more runs" }).click();
-  await eventually(() => items.count()).toBe(runs.length + challenges.length);
+  await lab.page().keyboard.press("Escape");
+  const { title } = runs.findLast((one) => !featured.includes(one))!;
+  await chooseScenario(lab, title);
+  await scenarioButton(lab).getByText(title).waitFor();
+  await lab.getByRole("button", { name: "Break it" }).click();
+  await outcome(lab)
+    .getByRole("button", { name: /^Goals/ })
+    .click();
+  expect(await lab.getByRole("list", { name: "Goals" }).getByRole("button").count()).toBe(
+    described.play.challenges.length,
+  );
+});
+
+test("in the pane, lists leave the picture in view, and the keys and the pointer do what they show", async () => {
+  const lab = await openLab("lab=paxos&goal", { width: 500, height: 600 });
+  const { keyboard, mouse } = lab.page();
+  const boxOf = async (selector: string) => (await lab.locator(selector).boundingBox())!;
+  const breakIt = (): Promise<void> => lab.getByRole("button", { name: "Break it" }).click();
+  await breakIt();
+  await step("the rules open in the card's place, and can be pulled up", async () => {
+    const [picture, card] = [await boxOf(".pictures"), await boxOf(".player-card")];
+    await sidePanel(lab, "Rules");
+    expect([await boxOf(".pictures"), await boxOf(".side-panel")]).toEqual([picture, card]);
+    await mouse.move(250, card.y + 5);
+    await mouse.down();
+    await mouse.move(250, card.y - 95);
+    await mouse.up();
+    expect((await boxOf(".side-panel")).y).toBeCloseTo(card.y - 100, 0);
+    expect((await boxOf(".pictures")).height).toBeCloseTo(picture.height - 100, 0);
+    expect(await findings(lab.page(), "the sheet")).toEqual([]);
+    await lab.getByRole("button", { name: "Show less" }).press("Enter");
+    expect(await boxOf(".pictures")).toEqual(picture);
+    await keyboard.press("Escape");
+  });
+  await step("the arrows move between the servers as they are drawn, and leave the run alone", async () => {
+    const before = await cursor(lab);
+    await node(lab, "Oslo").press("ArrowRight");
+    await node(lab, "Lima").and(lab.locator(":focus")).waitFor();
+    expect([await cursor(lab), await lab.locator(".stage-keys").isVisible()]).toEqual([before, true]);
+  });
+  await step("a power switch crashes its node, and restarts it", async () => {
+    await lab.locator(".power").first().click();
+    await node(lab, "Oslo", "down").waitFor();
+    await lab.locator(".power.for-restart").click();
+    await node(lab, "Oslo", "up").waitFor();
+  });
+  await step("nothing pops up between two buttons", async () => {
+    await go(lab, "lab=anti-entropy&goal");
+    await breakIt();
+    await lab.locator(".handle[aria-label='Call Tokyo from Canada']").dispatchEvent("mouseenter");
+    expect(await lab.locator(".verbs").count()).toBe(0);
+  });
+  await step("any of Lamport's events can be selected", async () => {
+    await go(lab, "lab=clocks&goal");
+    await breakIt();
+    const future = stage(lab).getByText(/^happened after/);
+    expect(await future.count()).toBe(0);
+    await stage(lab).getByRole("button", { name: "P1's event with timestamp 2" }).click();
+    await future.waitFor();
+  });
 });
 
 test("typed logs are refused with a reason, and otherwise start the servers", async () => {

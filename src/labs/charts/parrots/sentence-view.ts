@@ -136,7 +136,7 @@ export function drawSentence(scraps: readonly TracedScrap[], view: ChartView, ar
         x: 1 + at * pitch,
         y: stripsEnd + 12,
         width: pitch - 6,
-        height: Math.min(cardsEnd - stripsEnd - 6, 116),
+        height: Math.min(cardsEnd - stripsEnd - 6, 100),
       };
     }
     if (isStacked) {
@@ -158,7 +158,7 @@ export function drawSentence(scraps: readonly TracedScrap[], view: ChartView, ar
         scrap,
         scraps[first + at + 1]?.overlap ?? 0,
         card,
-        isLow ? 14 : isStacked ? 15 : card.width < 230 ? 16 : 21,
+        isLow ? 13 : isStacked ? 15 : card.width < 230 ? 16 : 21,
       ),
     ];
     return group(marks, { opacity: shownOf(first + at) });

@@ -11,12 +11,13 @@ export interface PowerSwitch {
   readonly node: string;
   readonly move: Move;
   readonly rect: Rect;
+  readonly isOnSign: boolean;
 }
 
 /** Among more nodes than this, the switches would hide the picture. Pointing at a node still offers its crash. */
 const NODES_MAX = 8;
 
-/** A crashed node's switch lies on the sign of its crash. */
+/** A crashed node's switch lies on the sign of its crash, if the picture draws one. */
 function crashSignOf(node: string, diagram: Diagram): Rect | undefined {
   const sign = shapesIn(diagram).find(({ key }) => key === `${node} down`);
   return sign?.kind === "box" ? sign : undefined;
@@ -28,8 +29,9 @@ export function placeSwitches(source: MoveSource, diagram: Diagram): readonly Po
   for (const drawn of diagram.nodes.filter(({ paused }) => !paused)) {
     const move = nodeMoves(source, drawn.node).find(({ kind }) => kind === "crash" || kind === "restart");
     const others = switches.map(({ rect }) => rect);
-    const rect = move && (drawn.up ? findSwitchBerth(drawn, diagram, others) : crashSignOf(drawn.node, diagram));
-    if (move && rect) switches.push({ node: drawn.node, move, rect });
+    const sign = drawn.up ? undefined : crashSignOf(drawn.node, diagram);
+    const rect = move && (sign ?? findSwitchBerth(drawn, diagram, others));
+    if (move && rect) switches.push({ node: drawn.node, move, rect, isOnSign: sign !== undefined });
   }
   return switches;
 }

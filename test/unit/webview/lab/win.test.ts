@@ -16,6 +16,7 @@ import { openTurn } from "../../../../src/webview/player/state/opening";
 import { commandForKey } from "../../../../src/webview/player/state/keys";
 import { outcomeOf } from "../../../../src/webview/player/turn/outcome";
 import { type Records, withNewWins } from "../../../../src/webview/player/turn/records";
+import { ownerListerOf } from "../../../../src/webview/player/turn/live-buttons";
 import { layoutsOf, panes } from "../../../labs/play/live-problems";
 import { solve } from "../../../labs/play/problems";
 import { labFrom } from "../../../own-lab";
@@ -163,7 +164,9 @@ it.each([
   ["kafka", "one-copy", "Crash A", "Send", /^B refused the message/],
 ])("lets %s's client try, and fail, while there is no leader", (id, goal, crash, button, headline) => {
   const leaderless = make(start(id, goal), crash);
-  const tried = act(leaderless, layoutOf(leaderless).buttons.find(({ text }) => text === button)!.move!);
+  const { presenter } = leaderless.lab;
+  const [client] = ownerListerOf(leaderless, presenter)!(leaderless, layoutOf(leaderless).diagram, presenter);
+  const tried = act(leaderless, client!.offers.find(({ text }) => text === button)!.move!);
   expect(outlookOf(tried).headline).toMatch(headline);
   expect(worldAt(tried).nodes).toEqual(worldAt(leaderless).nodes);
 });
@@ -184,8 +187,11 @@ it("offers a server that has left the chain a button to rejoin", () => {
 
 it("counts down gRPC's deadline and Zab's election", () => {
   const names = (turn: Turn): readonly string[] => layoutOf(turn).countdowns.map(({ node, name }) => `${node} ${name}`);
-  expect(names(start("grpc", "falseFailure"))).toEqual([]);
-  expect(names(make(start("grpc", "falseFailure"), "Make a payment"))).toEqual(["Client deadline"]);
+  const deadlineIn = (turn: Turn) => layoutOf(turn).diagram.bodies.find(({ key }) => key === "deadline text");
+  expect(deadlineIn(start("grpc", "falseFailure"))).toBeUndefined();
+  expect(deadlineIn(make(start("grpc", "falseFailure"), "Make a payment"))).toMatchObject({
+    text: "deadline in 300 ms",
+  });
   expect(names(start("zab", "behind"))).toEqual([]);
   expect(names(make(start("zab", "behind"), "Crash S1"))).toEqual(["S2 election", "S3 election"]);
 });

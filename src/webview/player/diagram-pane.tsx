@@ -16,7 +16,7 @@ import { prefersReducedMotion } from "../platform/reduced-motion";
 import { useSize } from "../ui/use-size";
 import { AnimatedShapes } from "./animated-shapes";
 import { submitAnswer } from "./asking/asking";
-import { clickActionsOf } from "./clicks";
+import { clickActionsOf, moveSourceOf } from "./clicks";
 import { FirstLayoutContext, fitDiagramToPane, stageStyle } from "./first-layout";
 import { MarkKey } from "./mark-key";
 import type { Playhead } from "./playhead";
@@ -27,6 +27,8 @@ import { storyOf } from "./story/story";
 import { type Pacing, useStillBeat } from "./story/beat-timers";
 import { useKeyframe } from "./story/use-keyframe";
 import { useIsChangingRapidly } from "./use-deferred";
+import { soleOwnerAt } from "./turn/live-buttons";
+import { RequestRow } from "./turn/request-row";
 import { useDiagramKeyNavigation } from "./use-stage-keys";
 
 interface AnimationProps extends Pacing {
@@ -54,11 +56,16 @@ export function DiagramPane(props: DiagramPaneProps): JSX.Element {
   // Laying out the diagram is the slowest part of the first paint, so it waits until the pane has been measured.
   const diagram = useKeyframe(state, pane.width > 0 ? options : undefined);
   const clickActions = useMemo(() => diagram && clickActionsOf(state, presenter), [diagram]);
+  const source = moveSourceOf(state);
+  const requests = presenter.alone && (
+    <RequestRow {...{ source, scale, take }} owners={[soleOwnerAt(source, presenter)]} width={pane.width} />
+  );
   const key = namesMarks && <MarkKey {...{ diagram, presenter }} />;
   if (!diagram || !clickActions)
     return (
       <>
         <div class="pane stage-pane" ref={ref} />
+        {requests}
         {key}
       </>
     );
@@ -88,6 +95,7 @@ export function DiagramPane(props: DiagramPaneProps): JSX.Element {
           />
         </div>
       </div>
+      {requests}
       {key}
     </>
   );

@@ -37,7 +37,7 @@ test("the open rules leave room for the space-time diagram and for a tool", asyn
   await sidePanel(lab, "Rules");
   await showDiagram(lab);
   const diagram = (await lab.locator(".space-time-pane").boundingBox())!;
-  expect.soft(diagram.y + diagram.height).toBeLessThanOrEqual((await lab.locator(".words").boundingBox())!.y);
+  expect.soft(diagram.y + diagram.height).toBeLessThanOrEqual((await lab.locator(".side-panel").boundingBox())!.y);
   await tool(lab, "Measure this run");
   expect((await lab.locator(".tool-sheet").boundingBox())!.height).toBeGreaterThanOrEqual(320);
 });

@@ -37,7 +37,7 @@ describe.each([
   beforeAll(() => lab.page.setViewportSize(size));
 
   async function check(id: string, moment: string): Promise<void> {
-    expect.soft((await lab.page.evaluate(paneFaults)).join("; "), `${size.width} ${id} ${moment}`).toBe("");
+    expect.soft((await lab.page.evaluate(paneFaults)).join("; "), `${id}, ${moment}`).toBe("");
     await takePicture(lab.page, `pane-${size.width}-${moment}-${id}`);
   }
 

@@ -197,7 +197,7 @@ test("a rule can be broken from its row, again and again, and only then does the
 
 test("a simulation without a network offers its actions by name, and shows their results", async () => {
   await open("lab=cleaner&scenario=your-turn", 421);
-  const next = page.getByRole("group", { name: "Choose the next event" });
+  const next = page.getByRole("group", { name: "Requests" });
   for (const happens of ["Let a month pass", "Save the report", "Run the cleaner"])
     await next.getByRole("button", { name: happens }).click();
   await page.getByRole("heading", { name: /^Done: / }).waitFor();

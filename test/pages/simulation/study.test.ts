@@ -313,3 +313,25 @@ test("a chart is computed by its worker, without the protocols' engine", async (
   // If the worker failed, the page would load the engine to compute the chart itself.
   expect(requested.filter((path) => path.endsWith(".js"))).toEqual(["/lab.js", "/labs/grpc-real.js"]);
 });
+
+test("a choice that a picture draws is a radio group", async () => {
+  const { page, close } = await openStudy({ target: { lab: "elections", scenario: "majorities" } });
+  onTestFinished(close);
+  const group = page.getByRole("radiogroup", { name: "Each loop holds" });
+  const before = await described(page);
+  await group.getByRole("radio", { name: "3 of 5", checked: true }).press("ArrowRight");
+  await eventually(() => described(page)).not.toBe(before);
+  await group.getByRole("radio", { name: "2 of 5", checked: true }).waitFor();
+});
+
+test("a later finding states its claim, until a setting changes", async () => {
+  const { id, claim } = studies
+    .find((one) => one.id === "parrots")!
+    .findings.find((one, at) => at > 0 && one.controls?.includes("temperature"))!;
+  const { page, close } = await openStudy({ target: { lab: "parrots", scenario: id } });
+  onTestFinished(close);
+  const sentence = page.locator(".study-summary").getByText(claim);
+  await sentence.waitFor();
+  await page.locator(".study-controls").getByRole("slider").first().press("End");
+  await sentence.waitFor({ state: "hidden" });
+});

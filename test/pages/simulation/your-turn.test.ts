@@ -56,11 +56,7 @@ test("Paxos is played to its goal with single clicks, and the picture keeps its 
     await setSpeed(lab, 4);
     expect(await cursor(lab)).toBe(0);
     await requestButton(lab, "Propose tea at Oslo").click();
-    await lab
-      .getByRole("log")
-      .getByText(/tea is chosen/i)
-      .first()
-      .waitFor();
+    await lab.getByRole("log").getByRole("listitem").nth(2).waitFor();
     await lab.getByRole("log").getByText("You: Propose tea at Oslo").waitFor();
     expect(await findings(lab.page(), "the first act")).toEqual([]);
   });

@@ -1,14 +1,12 @@
 // The player in a story or an excerpt: the picture and its caption. A move on the picture hands the run to the user.
 import type { JSX } from "preact";
 import type { Move } from "../../../lab-kit/public/contract";
-import { moveSourceOf } from "../clicks";
 import { PictureArea, type ViewProps } from "../pictures";
 import { useRevealedState } from "../player-hooks";
 import type { Playhead } from "../playhead";
 import { DiagramPane } from "../diagram-pane";
 import { hidesPicture } from "../state/player-state";
 import { Toasts } from "../toasts";
-import { MoveButtons } from "../turn/move-buttons";
 import { type CaptionProps, CaptionView } from "./caption-view";
 import { useNextBeat, useStillBeat } from "./beat-timers";
 
@@ -26,8 +24,7 @@ interface NarratedProps extends ViewProps, CaptionProps {
 }
 
 export function NarratedView(props: NarratedProps): JSX.Element {
-  const { state, take, words, where } = props;
-  const { presenter } = props.context;
+  const { state, words, where } = props;
   useNextBeat(props);
   // Otherwise the picture's animation ends each beat.
   useStillBeat(props, hidesPicture(state));
@@ -35,7 +32,6 @@ export function NarratedView(props: NarratedProps): JSX.Element {
     <>
       <PictureArea {...props} state={useRevealedState(state)}>
         <DiagramPane {...props} />
-        {presenter.alone && <MoveButtons position={moveSourceOf(state)} {...{ presenter, take }} />}
       </PictureArea>
       <Toasts {...props} />
       {words ?? <CaptionView {...props} />}

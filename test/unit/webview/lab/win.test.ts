@@ -187,7 +187,8 @@ it("offers a server that has left the chain a button to rejoin", () => {
 
 it("counts down gRPC's deadline and Zab's election", () => {
   const names = (turn: Turn): readonly string[] => layoutOf(turn).countdowns.map(({ node, name }) => `${node} ${name}`);
-  const deadlineIn = (turn: Turn) => layoutOf(turn).diagram.bodies.find(({ key }) => key === "deadline text");
+  const deadlineIn = (turn: Turn) =>
+    layoutOf(turn).diagram.bodies.find((shape) => shape.kind === "text" && shape.text.startsWith("deadline"));
   expect(deadlineIn(start("grpc", "falseFailure"))).toBeUndefined();
   expect(deadlineIn(make(start("grpc", "falseFailure"), "Make a payment"))).toMatchObject({
     text: "deadline in 300 ms",

@@ -64,8 +64,8 @@ export class Pane implements HandoverPort {
   };
 
   readonly takeControls = (): void => {
-    const target = this.handover.state?.target();
-    if (target) this.#request({ kind: "taken", run: this.#pictured(target) });
+    const { target, hasFailed } = this.handover.state ?? {};
+    if (target) this.#request({ kind: "taken", run: { ...this.#pictured(target()), isChallenge: hasFailed } });
   };
 
   readonly touch = (target: LabTarget): void => this.#request({ kind: "touched", run: this.#pictured(target) });

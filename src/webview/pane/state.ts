@@ -24,6 +24,8 @@ export interface Run {
   readonly target: LabTarget;
   /** The id of the proposal with which it opens. */
   readonly proposal?: string | undefined;
+  /** Whether it opens with the challenge to cause the failure that `target` ends in. */
+  readonly isChallenge?: boolean | undefined;
   /** Its latest state, which supersedes `target`. */
   readonly saved?: SavedLab | undefined;
   /** The simulation's title, once it has loaded. */
@@ -71,7 +73,7 @@ function beganAtSamePicture(run: Run, taken: Run): boolean {
   if (run.from?.id !== taken.from?.id) return false;
   return countMoves(run.saved) > 0
     ? deepEqual(setupOf(run.target), setupOf(taken.target))
-    : deepEqual(run.target, taken.target);
+    : !taken.isChallenge && deepEqual(run.target, taken.target);
 }
 
 export function update(state: PaneState, event: PaneEvent): PaneState {

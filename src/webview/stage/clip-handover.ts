@@ -9,8 +9,9 @@ import { type RulesInPlay, rulesInPlay } from "../player/rules-in-play";
 import { runForLink } from "../player/share/share";
 import { stateInClip } from "../player/state/opening";
 import type { PlayerState } from "../player/state/player-state";
-import { actOnStory, enterTurn, turnFromPicture, yourTurn } from "../player/turn/entering";
+import { actOnStory, enterTurn, turnFromPicture } from "../player/turn/entering";
 import { useHandover } from "./handover";
+import { linkToClip } from "./clip-link";
 
 /** The turn waits for a move, unless the reader has pressed a part of the picture that makes exactly one. */
 export function beginTakeover({ clip, state: cursor, target }: Takeover): PlayerState {
@@ -25,14 +26,6 @@ export function linkToTakeover(takeover: Takeover): LabTarget {
   return { ...runForLink(state), ...(state.playing && { play: true }) };
 }
 
-/** A run that has gone wrong leaves nothing to play for, so the reader is challenged to make it go wrong again. */
-function linkToChallenge(clip: Clip): LabTarget {
-  const state = stateInClip(clip, clip.to);
-  // Under a title of its own, the run counts as a counterexample.
-  const branches = state.branches.map((branch) => ({ ...branch, title: "Without the rule" }));
-  return runForLink(yourTurn({ ...state, branches, length: clip.to }));
-}
-
 /** Receives the rules that a clip applies as it plays. */
 export const RulesListener = createContext<((rules: RulesInPlay) => void) | undefined>(undefined);
 
@@ -43,7 +36,11 @@ export function useClipHandover(
   hasFailed = false,
 ): ((takeover: Takeover) => void) | undefined {
   const port = useHandover(
-    clip && { lab: clip.lab.id, target: () => (hasFailed ? linkToChallenge(clip) : linkToTakeover({ clip, state })) },
+    clip && {
+      lab: clip.lab.id,
+      hasFailed,
+      target: () => (hasFailed ? linkToClip(clip) : linkToTakeover({ clip, state })),
+    },
   );
   const listener = useContext(RulesListener);
   useEffect(() => clip && listener?.(rulesInPlay(stateInClip(clip, state))), [clip, state]);

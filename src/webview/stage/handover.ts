@@ -7,6 +7,8 @@ export interface Handover {
   readonly lab: string;
   /** Returns the run as it is pictured now. */
   readonly target: () => LabTarget;
+  /** Whether the run has gone wrong without a rule, which leaves nothing to play on for. */
+  readonly hasFailed?: boolean | undefined;
   /** Whether the reader controls the picture already, so that only a command takes it over. */
   readonly isInteractive?: boolean | undefined;
 }
@@ -28,7 +30,7 @@ export function useHandover(handover: Handover | undefined): HandoverPort | unde
   latest.current = handover;
   useLayoutEffect(
     () => handover && port?.offer({ ...handover, target: () => (latest.current ?? handover).target() }),
-    [handover?.lab],
+    [handover?.lab, handover?.hasFailed],
   );
   return handover && port;
 }

@@ -103,10 +103,10 @@ test("the note follows the section, a figure plays beside one column, and highli
   await step("a remark appears when its sentence does, which is marked, unless this edition lacks it", async () => {
     const remarks = () => pane.locator("[data-beside]").evaluateAll((all) => all.map(({ className }) => className));
     expect(await remarks()).toEqual(["visually-hidden", ""]);
-    await page.locator(".sheets").evaluate((sheets) => sheets.scrollBy(0, 450));
+    await page.locator(".sheets").evaluate((sheets) => sheets.scrollBy(0, 750));
     await eventually(remarks).toEqual(["read-remark", ""]);
     await eventually(async () => (await painted(page, "remarked")).join(" ")).toMatch(/case\s+184/);
-    await page.locator(".sheets").evaluate((sheets) => sheets.scrollBy(0, -450));
+    await page.locator(".sheets").evaluate((sheets) => sheets.scrollBy(0, -750));
     await eventually(remarks).toEqual(["visually-hidden", ""]);
   });
   await pane.getByRole("button", { name: "More from the guide" }).click();
@@ -349,5 +349,5 @@ test("a paper that the reader lacks has its plan, with their notes on its sectio
     expect(await notice.count()).toBe(0);
   });
   await page.locator(".to-ready").click();
-  await page.locator(".brief").getByText("Who steers?").waitFor();
+  await eventually(() => page.locator(".brief-entry textarea").inputValue()).toBe("Who steers?");
 });

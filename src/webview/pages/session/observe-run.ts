@@ -44,7 +44,10 @@ export function observeRun(
 function asRequested(state: PlayerState, run: Run): PlayerState {
   const proposal = state.lab.proposals.find(({ id }) => id === run.proposal);
   const worded = { ...state, vocabulary: run.from?.vocabulary ?? state.vocabulary };
-  return proposal ? withProposal(worded, proposal) : worded;
+  if (!run.isChallenge) return proposal ? withProposal(worded, proposal) : worded;
+  // Under a title of its own, the run counts as a counterexample.
+  const branches = state.branches.map((branch) => ({ ...branch, title: "Without the rule" }));
+  return yourTurn({ ...worded, branches, length: state.cursor });
 }
 
 function withRuleSwitched(state: PlayerState, id: string): PlayerState {

@@ -5,6 +5,7 @@ import { expect, it, vi } from "vitest";
 import { renderPath } from "../../../../src/reading/path/render-path";
 import { readSeason } from "../../../../src/reading/session/read-season";
 import { PaperPlan } from "../../../../src/webview/path/read/paper-plan";
+import { Pane } from "../../../../src/webview/pane/pane";
 
 vi.mock("../../../../src/webview/path/read/get-paper", () => ({ GetPaper: () => null }));
 vi.mock("../../../../src/webview/path/read/section-notes", () => ({ SectionNotes: () => null }));
@@ -32,9 +33,13 @@ readings:
 `;
   const { season } = readSeason(undefined, "club", [{ fileName: "1.md", source }], registry);
   const path = renderPath(season, season.sessions[0]!, registry, "en");
-  const props = { path, progress: { done: [] }, reading: path.readings[0] } as unknown as ComponentProps<
-    typeof PaperPlan
-  >;
+  const pane = new Pane({ kind: "following" }, { hasLab: () => false, casts: () => ({}) });
+  const props = {
+    path,
+    host: { pane },
+    progress: { done: [] },
+    reading: path.readings[0],
+  } as unknown as ComponentProps<typeof PaperPlan>;
   return render(<PaperPlan {...props} />);
 }
 

@@ -3,7 +3,7 @@
 import * as vscode from "vscode";
 import { errorMessage } from "../../base/errors";
 import { progressInState } from "../../migrations/state-progress";
-import { exists, isSameFolder, parentOf, userHome } from "../platform/files";
+import { exists, isSameFolder, listFolder, parentOf, userHome } from "../platform/files";
 import { hasSessions } from "../platform/group-gate";
 import { SharedTextFiles } from "../platform/shared-text-file";
 import { ignoring } from "../../wire/failures";
@@ -32,7 +32,7 @@ interface Dependencies {
   readonly state: ListableStore;
   /** Called when the file turns out to hold progress that this window had not seen. */
   readonly onChange: () => void;
-  /** Called whenever the file in a former personal folder cannot be read. */
+  /** Called whenever a conflict copy, or the file in a former personal folder, cannot be read. */
   readonly onUnreadable: (message: string) => void;
 }
 
@@ -94,12 +94,13 @@ export class ProgressFile implements ListableStore {
     const file = vscode.Uri.joinPath((await isReadByGroup(home)) ? storage : home, progressFileName);
     const known = [state.get(filesKey())].flat().filter((uri) => typeof uri === "string");
     const formerUris = known.filter((uri) => uri !== file.toString());
-    const formers = await Promise.all(formerUris.map((uri) => this.#readFormer(vscode.Uri.parse(uri))));
+    const formers = await Promise.all(formerUris.map((uri) => this.#readOther(vscode.Uri.parse(uri))));
+    const copies = await this.#readConflictCopies(parentOf(file));
     const pending = this.#pending.all;
     await this.#files.change(file, (text) => {
       const stored = parseOrThrow(text, file);
       const moved = formers.filter((former) => former !== undefined).reduce(moveDocument, stored);
-      const merged = importDocument(moved, this.#inState());
+      const merged = [...copies, this.#inState()].reduce(importDocument, moved);
       this.#show(merged);
       const after = pending.map(({ patch }) => patch).reduce(applyPatch, merged);
       return isSameJson(after, stored) ? text : formatDocument(after);
@@ -120,8 +121,15 @@ export class ProgressFile implements ListableStore {
     return { records: progressInState(this.#dependencies.state), imported: [] };
   }
 
+  /** Every sync program names the losing side in its own way. A copy stays where it is, and is merged only once. */
+  async #readConflictCopies(folder: vscode.Uri): Promise<readonly ProgressDocument[]> {
+    const names = (await listFolder(folder)).filter((name) => /^reading-progress.+\.json$/i.test(name)).toSorted();
+    const copies = await Promise.all(names.map((name) => this.#readOther(vscode.Uri.joinPath(folder, name))));
+    return copies.filter((copy) => copy !== undefined);
+  }
+
   /** Returns undefined if the file has to be tried again later. A missing folder may be on a drive that is away. */
-  async #readFormer(file: vscode.Uri): Promise<ProgressDocument | undefined> {
+  async #readOther(file: vscode.Uri): Promise<ProgressDocument | undefined> {
     try {
       const text = await this.#files.read(file);
       return text === "" && !(await exists(parentOf(file))) ? undefined : parseOrThrow(text, file);

@@ -66,6 +66,22 @@ describe("progress", () => {
     expect([await doneIn(second), second.paperProgress.knownIdeas()]).toEqual([["a"], ["lease"]]);
   });
 
+  it.each([" (conflicted copy 2027-01-02)", ".sync-conflict-20270102-101500-ABCDEFG", "-LAPTOP", " 2"])(
+    "in the conflict copy “%s” is merged once, even beside a damaged one",
+    async (mark) => {
+      await change(await machine.open(), tick("offline"));
+      const loser = stored();
+      machine.disk.remove(file);
+      await change(await openInAnotherBrowser(), tick("online"));
+      machine.disk.put(`${home}/reading-progress${mark}.json`, loser);
+      machine.disk.put(`${home}/reading-progress (1).json`, "{");
+      const services = await machine.open();
+      expect(await doneIn(services)).toEqual(["offline", "online"]);
+      await change(services, untick("offline"));
+      expect(await doneIn(await machine.open())).toEqual(["online"]);
+    },
+  );
+
   it("keeps what two windows change in one paper at the same instant", async () => {
     const one = await machine.open();
     await change(one, tick("old"));

@@ -1,5 +1,6 @@
 // `schedule --out`: imports a page into a season's folder as the editor does. It lists what still differs.
-import { existsSync, mkdirSync, readdirSync, statSync, writeFileSync } from "node:fs";
+import { isUtf8 } from "node:buffer";
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { formatCount } from "../base/text";
 import { noCorrections } from "../importer/corrections";
@@ -78,8 +79,7 @@ export async function writeSeason(
     ...findDifferences(plan, sheet).map(({ text }) => `  ${text.replaceAll("\n", "; ").replace(clause, conceal)}`),
     ...(usesSheet ? [] : describeConflicts(table.conflicts, conceal)),
   ];
-  mkdirSync(folder, { recursive: true });
-  for (const [name, text] of written) writeFileSync(join(folder, name), text);
+  writeFiles(folder, written);
   const report = [
     written.size === 0
       ? `${folder} is already up to date.`
@@ -92,6 +92,18 @@ export async function writeSeason(
     `To preview the website, run: idsrg site ${/\s/.test(folder) ? `"${folder}"` : folder} --out site --serve`,
   ];
   return { page, report: report.join("\n") };
+}
+
+/** Keeps each file's byte order mark. Writes nothing if one is not UTF-8, because its encoding was only guessed. */
+function writeFiles(folder: string, texts: FileTexts): void {
+  const files = [...texts].map(([name, text]) => {
+    const path = join(folder, name);
+    const before = existsSync(path) ? readFileSync(path) : Buffer.of();
+    if (!isUtf8(before)) throw new UsageError(`${path} is not encoded as UTF-8. Save it as UTF-8, then import again.`);
+    return { path, content: before.toString().startsWith("\uFEFF") ? text.replace(/^\uFEFF?/, "\uFEFF") : text };
+  });
+  mkdirSync(folder, { recursive: true });
+  for (const { path, content } of files) writeFileSync(path, content);
 }
 
 const strayFolderNotice = (folder: string): string =>

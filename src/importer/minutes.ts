@@ -73,7 +73,7 @@ function asOrdinaryMarkdown(line: string): string {
 
 /** Returns the lines below the heading "Minutes" in a session's body, without the comments that link them to points. */
 export function extractMinutes(body: string): readonly string[] {
-  const section = body.split(/^(?=## )/m).find((part) => part.startsWith(`## ${minutesHeading}\n`)) ?? "";
+  const section = body.split(/(?<=\n)(?=## )/).find((part) => part.startsWith(`## ${minutesHeading}\n`)) ?? "";
   const text = section
     .replace(/^.*\n/, "")
     .replace(/^<!-- point: .* -->\n/gm, "")

@@ -19,8 +19,10 @@ export function findMergeConflicts(text: string): readonly Conflict[] {
   if (!text.includes("<<<<<<<")) return [];
   const found: Conflict[] = [];
   let at: Partial<Conflict> = {};
-  const fenced = fencedLines(readIntendedBlocks(text));
-  for (const [index, line] of splitIntoLines(text).entries()) {
+  // To Git, a lone carriage return ends no line.
+  const source = text.replace(/\r(?!\n)/g, " ");
+  const fenced = fencedLines(readIntendedBlocks(source));
+  for (const [index, line] of splitIntoLines(source).entries()) {
     // Git ignores fences, so a conflict that starts outside one may end inside it.
     if (at.first === undefined && fenced.has(index)) continue;
     const { first, middle: half } = at;

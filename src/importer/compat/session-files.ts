@@ -103,7 +103,7 @@ const markOpenSlot: Conversion = (text, base) => {
   const isUntouched = /^title: "Session \d+"/.test(here.get("title") ?? "") && here.get("readings")?.includes("[]");
   if (missingFrom(text, base, "openSlot").length === 0 || !isUntouched) return text;
   return rewrite(
-    text.replace(/^title: .*\n/m, () => base.get("title") ?? ""),
+    text.replace(/(?<=\n)title: [^\n]*\n/, () => base.get("title") ?? ""),
     extractKeptLines(text),
     ["openSlot: true\n"],
   );

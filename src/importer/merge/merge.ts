@@ -1,8 +1,9 @@
 // A three-way merge of a re-imported file, part by part. In a conflict, the user's version stays until they choose.
-import { parentKey, type FilePart, splitIntoParts, type TextByKey, textByKey } from "./file-parts";
+import { invalidFieldLine, parentKey, type FilePart, splitIntoParts, type TextByKey, textByKey } from "./file-parts";
 import { upgradeFile, wasDropped } from "../compat/session-files";
 import { keptLinesHeading } from "../../reading/session/kept-lines";
 import { fillOmittedParts, mergeKeptLines, mergeProse } from "./omitted-parts";
+import { endingInBlankLine, keepingLineEndings, withLineFeeds } from "../../reading/lossless";
 
 /** `before` is what the last import wrote, `now` is the file's content, and `next` is what this import would write. */
 export interface MergeInputs {
@@ -26,16 +27,29 @@ export interface MergeResult {
   readonly differences: readonly MergeConflict[];
 }
 
-/** `taken` lists the conflicting parts for which the page wins. */
-export function mergeThreeWay(
-  { before, now: file, next, isOtherSource = false }: MergeInputs,
-  taken: ReadonlySet<string> = new Set(),
-): MergeResult {
-  const now = file === undefined || before === undefined || file === before ? file : upgradeFile(file, before);
-  if (now === undefined || (now === before && !isOtherSource) || now === next) return { text: next, differences: [] };
-  const [old = [], here = [], incoming = []] = [before ?? "", now, next].map((text) =>
-    splitIntoParts(text.replace(/\r\n/g, "\n")),
+/** `taken` lists the conflicting parts for which the page wins. Throws if the file cannot be merged without loss. */
+export function mergeThreeWay(inputs: MergeInputs, taken: ReadonlySet<string> = new Set()): MergeResult {
+  if (inputs.now === undefined) return { text: inputs.next, differences: [] };
+  const before = inputs.before && withLineFeeds(inputs.before);
+  const merged = mergeParts(
+    { ...inputs, before, now: withLineFeeds(inputs.now), next: withLineFeeds(inputs.next) },
+    taken,
   );
+  return { ...merged, text: keepingLineEndings(inputs.now, () => merged.text) };
+}
+
+function mergeParts(
+  { before, now: file, next, isOtherSource = false }: MergeInputs & { readonly now: string },
+  taken: ReadonlySet<string>,
+): MergeResult {
+  const invalidLine = file === before || file === next ? undefined : invalidFieldLine(file);
+  if (invalidLine !== undefined) {
+    if (next === before) return { text: file, differences: [] };
+    throw new Error(`Its front matter has an error on line ${invalidLine}. Correct that, then import again.`);
+  }
+  const now = before === undefined || file === before ? file : upgradeFile(file, before);
+  if ((now === before && !isOtherSource) || now === next) return { text: next, differences: [] };
+  const [old = [], here = [], incoming = []] = [before ?? "", now, next].map(splitIntoParts);
   const baseTexts = textByKey(old);
   const fileTexts = textByKey(here);
   const page = fillOmittedParts(incoming, fileTexts, isOtherSource ? new Map() : baseTexts);
@@ -76,8 +90,9 @@ export function mergeThreeWay(
     const place = above === undefined ? 0 : placeBelow(result, above, part);
     // A new section needs a blank line above it.
     const previous = result[place - 1];
-    if (previous && part.key.startsWith("section ") && !previous.text.endsWith("\n\n"))
-      result[place - 1] = { ...previous, text: `${previous.text}\n` };
+    const separated = (text: string): string =>
+      part.key.startsWith("section ") ? endingInBlankLine(text) : text.replace(/\n?$/, "\n");
+    if (previous) result[place - 1] = { ...previous, text: separated(previous.text) };
     result.splice(place, 0, part);
     there.add(part.key);
   });
@@ -107,8 +122,8 @@ function withLists(parts: readonly FilePart[]): string {
   return parts
     .map(({ key, text }, at) => {
       const filled = parts[at + 1]?.key.startsWith(`${key}/`) === true;
-      if (filled && /^(?:readings|groups|retired)$/.test(key)) return `${key}:\n`;
-      return isListHead(key, text) ? `${key}: []\n` : text;
+      if (filled && /^(?:readings|groups|retired)$/.test(key)) return text.replace(/^(\w+:)[ \t]*\[\]/, "$1");
+      return isListHead(key, text) && !text.includes("[]") ? text.replace(":", ": []") : text;
     })
     .join("");
 }

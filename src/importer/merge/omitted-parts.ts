@@ -1,6 +1,7 @@
 // Stops a less detailed page from overwriting details, such as authors, a meeting's time or a custom title.
 import { type FilePart, type TextByKey, textByKey } from "./file-parts";
 import { fenceKeptLines, extractKeptLines } from "../../reading/session/kept-lines";
+import { endingInBlankLine } from "../../reading/lossless";
 
 /** Fills the page's gaps from the current file, except for what the page has dropped since its `previous` version. */
 export function fillOmittedParts(page: readonly FilePart[], here: TextByKey, previous: TextByKey): readonly FilePart[] {
@@ -41,12 +42,12 @@ export function mergeKeptLines(here: string, page: string, before: string): stri
     ...next.filter((line) => !lines.includes(line) && !old.includes(line)),
   ];
   return lines.length === 0
-    ? `${here.trimEnd()}\n\n${fenceKeptLines(next)}\n`
+    ? `${endingInBlankLine(here)}${fenceKeptLines(next)}\n`
     : here.replace(fenceKeptLines(lines), () => fenceKeptLines(joined));
 }
 
 /** Appends the paragraphs that only the page has. */
 export function mergeProse(here: string, page: string): string {
   const added = page.split(/\n{2,}/).filter((paragraph) => !here.includes(paragraph.trim()));
-  return added.length === 0 ? here : `${here.trimEnd()}\n\n${added.join("\n\n").trim()}\n`;
+  return added.length === 0 ? here : `${endingInBlankLine(here)}${added.join("\n\n").trim()}\n`;
 }

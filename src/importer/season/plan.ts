@@ -3,7 +3,7 @@ import { type Corrections, noCorrections, readCorrections, writeCorrections } fr
 import { type Cancellation, findCancellations, withdrawalOf } from "../merge/cancellations";
 import { mergeBases } from "../compat/session-files";
 import { matchSessions, type PageVersions, traceLastImport } from "../merge/match-sessions";
-import { type MergeConflict, type MergeInputs, mergeThreeWay } from "../merge/merge";
+import { type MergeConflict, type MergeInputs, type MergeResult, mergeThreeWay } from "../merge/merge";
 import { readGroupPage } from "../read-page";
 import { correctionsFileName, pageFileName, seasonFiles } from "../session-files";
 import type { FileChange } from "../../reading/session/edit-front-matter";
@@ -11,6 +11,7 @@ import type { Season } from "../../reading/session/session";
 import type { FileAccess } from "./file-access";
 import { createLinkResolver } from "./linked-files";
 import type { ImportSource, PinnedPage } from "./source";
+import { errorMessage } from "../../base/errors";
 
 export interface ImportTarget<Location> {
   readonly folder: Location;
@@ -141,16 +142,24 @@ export interface Conflict extends MergeConflict {
   readonly name: string;
 }
 
+function mergeFile(file: ImportPlan["planned"][number], taken?: ReadonlySet<string>): MergeResult {
+  try {
+    return mergeThreeWay(file, taken);
+  } catch (cause) {
+    throw new Error(`${file.name} cannot be changed. ${errorMessage(cause)}`, { cause });
+  }
+}
+
 export const conflictsOf = ({ planned }: Pick<ImportPlan, "planned">): readonly Conflict[] =>
   planned.flatMap((file) =>
-    mergeThreeWay(file).differences.flatMap((each) => (each.isNew ? { ...each, name: file.name } : [])),
+    mergeFile(file).differences.flatMap((each) => (each.isNew ? { ...each, name: file.name } : [])),
   );
 
 /** Returns the season's files after the import, in writing order. The page wins the `taken` conflicts. */
 export function importedFiles(plan: ImportPlan, taken: readonly Conflict[] = []): FileTexts {
   const merges = plan.planned.map((file): FileChange => {
     const keys = new Set(taken.filter(({ name }) => name === file.name).map(({ key }) => key));
-    return { name: file.name, change: () => mergeThreeWay(file, keys).text };
+    return { name: file.name, change: () => mergeFile(file, keys).text };
   });
   const texts = new Map(plan.stored);
   for (const { name, change } of [...merges, ...plan.cancellations, ...plan.records]) {

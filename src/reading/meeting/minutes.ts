@@ -108,12 +108,12 @@ export function subsectionOf(
 
 /** Lists the subsections that have an id, whether or not a discussion point has it too. */
 export const minutedQuestions = (source: string): readonly MinutedQuestion[] =>
-  (findMinutes(source.split(/\r?\n/))?.subsections ?? []).flatMap(({ point, heading = "" }) =>
+  (findMinutes(splitIntoLines(source))?.subsections ?? []).flatMap(({ point, heading = "" }) =>
     point === undefined ? [] : { id: point, text: unescapeMarkdown(heading) },
   );
 
 export function readMinutes(source: string, questions: readonly MinutedQuestion[]): Minutes {
-  const section = findMinutes(source.split(/\r?\n/));
+  const section = findMinutes(splitIntoLines(source));
   return Object.fromEntries(
     questions.flatMap((question) => {
       const found = subsectionOf(section, question);

@@ -72,7 +72,7 @@ export function notesFromMinutes({ text, base, question }: MinutesChange): reado
   const typed = withBlocksClosed(text);
   const { touched } = withheldLines(typed, { known: base.text });
   const lines = splitIntoLines(typed).filter((line, at) => touched.has(at) || isBlank(line));
-  const items = lines.join("\n").split(/^[-*+] /m);
+  const items = lines.join("\n").split(/(?<=^|\n)[-*+] /);
   return items.flatMap((item): NoteContent | readonly [] => {
     // A card would hide a comment, and the whole note is private anyway.
     const words = withoutCommentMarks(item).trim();

@@ -9,11 +9,16 @@ import {
   sharedMinutes,
   subsectionOf,
 } from "./minutes";
+import { endingInBlankLine, keepingLineEndings } from "../lossless";
+import { lineOffsets } from "../publishing/comments";
 
 /** Merges a change into a session's source, adding the section if need be. Applying it again changes nothing. */
-export function writeMinutes(source: string, change: MinutesChange): string {
+export const writeMinutes = (file: string, change: MinutesChange): string =>
+  keepingLineEndings(file, (source) => withMinutes(source, change));
+
+function withMinutes(source: string, change: MinutesChange): string {
   const { question, base } = change;
-  const lines = source.split(/\r?\n/);
+  const lines = source.split("\n");
   const section = findMinutes(lines);
   const old = subsectionOf(section, question);
   const merged = mergeMinutes(base, sharedMinutes(change), old ?? noMinutes);
@@ -31,15 +36,9 @@ export function writeMinutes(source: string, change: MinutesChange): string {
   const start = old?.start ?? end;
   const isOnlyContent =
     section?.end === end && lines.slice(section.textStart, start).every((line) => line.trim() === "");
-  const parts = [
-    lines.slice(0, block === "" && isOnlyContent ? section.start : start).join("\n"),
-    section ? "" : "## Minutes",
-    block,
-    lines.slice(end).join("\n"),
-  ];
-  const result = `${parts
-    .map((part) => part.trimEnd())
-    .filter(Boolean)
-    .join("\n\n")}\n`;
-  return source.includes("\r\n") ? result.replaceAll("\n", "\r\n") : result;
+  const offsets = lineOffsets(lines);
+  const above = source.slice(0, offsets[block === "" && isOnlyContent ? section.start : start]);
+  const below = source.slice(offsets[end]);
+  if (block === "") return below === "" ? above.replace(/\n\n$/, "\n") : above + below;
+  return `${endingInBlankLine(above)}${section ? "" : "## Minutes\n\n"}${block.trimEnd()}\n${below && "\n"}${below}`;
 }

@@ -16,10 +16,13 @@ const commentOutBody: TextEdit = (text) =>
   text.replace(
     /^(\uFEFF?\s*---[^]*?\n---[ \t]*)(\r?\n)([^]*\S[^]*)$/,
     (_, fields: string, newline: string, body: string) => {
-      const lines = body.trim().replaceAll("-->", "-- >").split(/\r?\n/);
+      const lines = body
+        .trim()
+        .replaceAll("-->", "-- >")
+        .split(/\r\n?|\n/);
       const comment = [
         "<!-- Written before the paper was replaced:",
-        ...lines.map((line) => `> ${line}`.trimEnd()),
+        ...lines.map((line) => (line === "" ? ">" : `> ${line}`)),
         "-->",
       ];
       return [fields, "", ...comment, ""].join(newline);

@@ -222,7 +222,11 @@ function removals(was: PlannedMeeting | undefined, { papers }: PlannedMeeting): 
     editField("readings", (fields) => {
       const index = indexOfReading(fields, id);
       const items = index < 0 ? [] : listIn(fields, "readings").items.splice(index, 1);
-      const lines = items.map((item) => stringify(item, { lineWidth: 0 }).trimEnd().replace(/^/gm, " "));
+      const lines = items.map((item) =>
+        stringify(item, { lineWidth: 0 })
+          .trimEnd()
+          .replace(/(?<=^|\n)/g, " "),
+      );
       fields.comment = [fields.comment, ...lines].filter(Boolean).join("\n") || null;
     }),
   );

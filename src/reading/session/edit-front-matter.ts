@@ -3,6 +3,7 @@
 import { type Document, isMap, isNode, isScalar, type Pair, parseDocument, Scalar } from "yaml";
 import { findFrontMatter } from "../markdown/front-matter";
 import { hasPrivateTag } from "../publishing/privacy";
+import { keepingLineEndings } from "../lossless";
 
 export type TextEdit = (text: string) => string;
 
@@ -29,11 +30,21 @@ export function replaceLines(text: string, field: string, replace: TextEdit): st
   const ranges = [pair?.key, pair?.value].flatMap((node) => (isNode(node) && node.range ? [node.range] : []));
   const start = ranges[0]?.[0] ?? yaml.length;
   const end = yaml.indexOf("\n", (ranges.at(-1)?.[1] ?? yaml.length) - 1) + 1;
-  const lines = replace(yaml.slice(start, end).replaceAll("\r\n", "\n"));
-  const edited =
-    yaml.slice(0, start) + lines.replaceAll("\n", opening?.endsWith("\r\n") ? "\r\n" : "\n") + yaml.slice(end);
-  if (opening === undefined || errors.length > 0 || parse(edited).errors.length > 0)
+  const own = yaml.slice(start, end);
+  const lines =
+    own === ""
+      ? replace("").replaceAll("\n", opening?.endsWith("\r\n") ? "\r\n" : "\n")
+      : keepingLineEndings(own, replace);
+  const edited = yaml.slice(0, start) + lines + yaml.slice(end);
+  const after = parse(edited);
+  if (opening === undefined || errors.length > 0 || after.errors.length > 0)
     throw new Error("Its front matter has an error.");
+  const others = isMap(contents) ? contents.items.filter((each) => each !== pair) : [];
+  const damaged = others.find(
+    (each) => isScalar(each.key) && String(findPair(after.contents, each.key.value)?.value) !== String(each.value),
+  );
+  if (damaged)
+    throw new Error(`Changing “${field}” would also change “${String(damaged.key)}”. Put each field on its own line.`);
   return opening + edited + text.slice(opening.length + yaml.length);
 }
 
@@ -44,6 +55,9 @@ export function linesOfField(text: string, field: string): string {
   return found;
 }
 
+/** The library's own would also put a "#" after U+2028, which ends no line in YAML. */
+const commentString = (comment: string): string => comment.replace(/(?<=^|\n)(?=[^\n])(?: (?=\n|$))?/g, "#");
+
 /** `edit` changes a document that holds only this field, or nothing. */
 export const editField =
   (field: string, edit: (fields: Document) => void): TextEdit =>
@@ -52,8 +66,8 @@ export const editField =
       const fields = parse(lines);
       edit(fields);
       if (isMap(fields.contents) && fields.contents.items.length > 0)
-        return fields.toString({ lineWidth: 0, flowCollectionPadding: false, verifyAliasOrder: false });
-      return fields.comment ? `${fields.comment.replace(/^/gm, "#")}\n` : "";
+        return fields.toString({ lineWidth: 0, flowCollectionPadding: false, verifyAliasOrder: false, commentString });
+      return fields.comment ? `${fields.comment.replace(/(?<=^|\n)/g, "#")}\n` : "";
     });
 
 /** Sets a value, or removes it if it is undefined. A plain string is written without quotes. */
@@ -84,4 +98,4 @@ export const setField = (field: string, value: Scalar | string | undefined): Tex
 export const commentOutField =
   (field: string): TextEdit =>
   (text) =>
-    replaceLines(text, field, (lines) => lines.replace(/^(?=.)/gm, "# "));
+    replaceLines(text, field, (lines) => lines.replace(/(?<=^|\n)(?=[^\n])/g, "# "));

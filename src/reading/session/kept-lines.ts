@@ -2,6 +2,7 @@
 import { allBlocks, type Block, type Fence, readBlocks, splitIntoLines } from "../markdown/block-model";
 import { findFrontMatter, withoutFrontMatter } from "../markdown/front-matter";
 import type { TextEdit } from "./edit-front-matter";
+import { endingInBlankLine, keepingLineEndings } from "../lossless";
 
 export const keptLinesHeading = "Also on the group’s page";
 
@@ -63,9 +64,9 @@ export const filterKeptLines = (body: string, isKept: (line: string) => boolean)
 /** Replaces a file's kept lines. They go where its first fence is, or else at its end. */
 export const setKeptLines =
   (lines: readonly string[]): TextEdit =>
-  (file) => {
-    const text = replaceKeptLines(file, (_, index) => (index === 0 ? lines : []));
-    const isPlaced = lines.length === 0 || keptFences(withoutFrontMatter(text)).length > 0;
-    const result = isPlaced ? text : `${text.trimEnd()}\n\n## ${keptLinesHeading}\n\n${fenceKeptLines(lines)}\n`;
-    return file.includes("\r\n") ? result.replaceAll("\n", "\r\n") : result;
-  };
+  (file) =>
+    keepingLineEndings(file, (source) => {
+      const text = replaceKeptLines(source, (_, index) => (index === 0 ? lines : []));
+      const isPlaced = lines.length === 0 || keptFences(withoutFrontMatter(text)).length > 0;
+      return isPlaced ? text : `${endingInBlankLine(text)}## ${keptLinesHeading}\n\n${fenceKeptLines(lines)}\n`;
+    });

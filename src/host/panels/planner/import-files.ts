@@ -7,6 +7,7 @@ import { correctionsFileName, pageFileName } from "../../../importer/session-fil
 import { applyChanges } from "../../library/session-file";
 import { isInGroupFolder, passGate, writeFile } from "../../platform/group-gate";
 import { readCurrentText } from "./workspace-files";
+import { withLineFeeds } from "../../../reading/lossless";
 
 /** The season keeps a copy of its source, so this rejects one with private lines that the group's folder lacks. */
 export async function checkSource({ folder, file, text }: ImportSource<vscode.Uri>, season: vscode.Uri): Promise<void> {
@@ -52,7 +53,17 @@ export async function writeImportedFiles(
   const changed = [...texts].filter(([name, text]) => text !== stored.get(name));
   const isRecord = (name: string): boolean => name === correctionsFileName || name === pageFileName;
   const added = changed.filter(([name]) => !stored.has(name) && !isRecord(name));
-  const others = changed.filter((file) => !added.includes(file)).map(([name, text]) => ({ name, change: () => text }));
+  // Minutes may have been saved since the file was read, for example while the user was resolving conflicts.
+  const replacing = (name: string, text: string) => (current: string) => {
+    if (isRecord(name) || [stored.get(name) ?? "", text].map(withLineFeeds).includes(withLineFeeds(current)))
+      return text;
+    throw new Error(
+      vscode.l10n.t("It has changed since the import began, or is not UTF-8. Check it, then import again."),
+    );
+  };
+  const others = changed
+    .filter((file) => !added.includes(file))
+    .map(([name, text]) => ({ name, change: replacing(name, text) }));
   const known = [texts.get(pageFileName), texts.get(correctionsFileName), ...planned.map(({ next }) => next)].join(
     "\n",
   );

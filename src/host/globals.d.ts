@@ -8,7 +8,7 @@ declare const process: {
 declare function setTimeout(work: () => void, ms: number): number;
 declare function clearTimeout(timer: number | undefined): void;
 declare function setInterval(work: () => void, ms: number): number;
-declare function clearInterval(timer: number): void;
+declare function clearInterval(timer: number | undefined): void;
 declare const crypto: { getRandomValues(bytes: Uint8Array): Uint8Array };
 declare class TextEncoder {
   encode(text: string): Uint8Array<ArrayBuffer>;

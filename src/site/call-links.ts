@@ -73,7 +73,7 @@ export const redactCalls = (text: string, calls: RegExp): string =>
 export function redactCallParagraphs(text: string, calls: RegExp): string {
   // A password that opens the text continues `where`.
   let isAboutCall = true;
-  return text.replace(/\S.*(?:\r?\n.*\S.*)*/g, (paragraph) => {
+  return text.replace(/\S[^\r\n]*(?:\r?\n[^\r\n]*\S[^\r\n]*)*/g, (paragraph) => {
     isAboutCall =
       paragraph.search(calls) >= 0 || callWords.test(paragraph) || (isAboutCall && leadingCredential.test(paragraph));
     return isAboutCall ? redactCalls(paragraph, calls) : paragraph;

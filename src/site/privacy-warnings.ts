@@ -6,6 +6,7 @@ import { isLeadIn } from "../reading/publishing/block-roles";
 import { firstLineWithMixedEntries } from "../reading/publishing/private-fields";
 import { doubtfulTagLine, isDeclaredPrivate, outlyingTagLine } from "../reading/publishing/private-files";
 import { firstLineWithheldByLayout } from "../reading/publishing/private-text";
+import { editDistance } from "../reading/session/closest-match";
 
 /** The subjects of papers, such as private keys and confidential computing, are exempt. */
 const saysPrivate =
@@ -20,7 +21,15 @@ const otherMarks = [
   /\b(?:off the record|not for (?:publication|the (?:web)?site)|(?:do not|don['’]t) publish|keep (?:this|it) private)\b/i,
 ];
 
-const hasOtherMark = (line: string): boolean => otherMarks.some((mark) => mark.test(line.replace(/`[^`]*`/g, "")));
+/** Recognises a tag with one slip in it, such as "#privat", "# private" at the end of a line, or "private#". */
+const hasMistypedTag = (text: string): boolean =>
+  /\S\s+#\s+private\W*$|＃private|\bprivate#(?!\w)/i.test(text) ||
+  (text.match(/(?<=#)\p{L}{6,8}(?![\p{L}-])/gu) ?? []).some((tag) => editDistance(tag.toLowerCase(), "private") === 1);
+
+function hasOtherMark(line: string): boolean {
+  const text = line.replace(/`[^`]*`/g, "");
+  return hasMistypedTag(text) || otherMarks.some((mark) => mark.test(text));
+}
 
 const excerptLengthMax = 80;
 

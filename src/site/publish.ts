@@ -27,6 +27,7 @@ import { findExposures } from "./repository";
 import { contactWarnings, fingerprintsOf, type PublishedText, unseenTexts } from "./review";
 import { seasonWarnings } from "./season-warnings";
 import { chooseLibrary, describeLibrary } from "./used-library";
+import { privateEnds } from "./private-ends";
 
 export interface PublishRequest {
   /** The seasons' folders. If empty, the shipped seasons are published. */
@@ -50,6 +51,8 @@ export interface PreparedSite extends Disclosure {
   readonly hasOwnCode: boolean;
   /** The group's text that is not on the site yet. */
   readonly unseen: readonly PublishedText[];
+  /** Says where each stretch of private text stops, and what is published after it. */
+  readonly privateEnds: readonly string[];
   /** Returns a sentence about what was written. */
   write(): Promise<string>;
 }
@@ -147,10 +150,15 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
   ];
   const published = [...describeOwnIdeas(catalogue.own), describeLibrary(content)];
   const addresses = sources.flatMap(({ season }) => season.ask ?? []);
+  const unseen = unseenTexts(texts, previous?.texts ?? []);
   return {
     audience,
     hasOwnCode: own.labs.length > 0,
-    unseen: unseenTexts(texts, previous?.texts ?? []),
+    unseen,
+    privateEnds: privateEnds(
+      seasons.flatMap(({ filtered }) => filtered),
+      unseen,
+    ),
     ...joinDisclosures([...seasons.map((season) => season.disclosure()), own, { published, withheld: [] }]),
     warnings: [
       ...(await findExposures(folders.filter((folder) => !isShipped(folder)))).map(({ warning }) => warning),

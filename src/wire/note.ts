@@ -88,6 +88,9 @@ export type Note = z.infer<typeof noteSchema>;
 /** A note as it was when the user began to change it, for detecting changes made elsewhere in the meantime. */
 const noteBase = z.object({ kind: noteKindSchema, body: z.string(), citation: z.optional(citation) });
 
+/** The audience that a draft's field shows, and the one that its note had when editing began. */
+export const draftAudience = { audience, baseAudience: audience };
+
 /** A note being edited. It has no `id` if it is new. */
 export const noteDraftSchema = z.object({
   key: z.string(),
@@ -98,9 +101,7 @@ export const noteDraftSchema = z.object({
   text: z.string(),
   colour: noteColourSchema,
   done: z.optional(z.boolean()),
-  /** The audience that the editor shows, and the one that an existing note had when editing began. */
-  audience,
-  baseAudience: audience,
+  ...draftAudience,
   /** Absent for a new note, and in a migrated draft that recorded none. */
   base: z.optional(noteBase),
 });

@@ -5,7 +5,7 @@ import { expect, it, vi } from "vitest";
 import type { SessionEntry } from "../../src/host/library/catalogue";
 import { GatheredNotes } from "../../src/host/notes/gathered-notes";
 import { libraryNotes } from "../../src/host/notes/library-notes";
-import { type NoteAudience, noteAudiences } from "../../src/reading/notes/note";
+import { type NoteAudience, noteAudiences, readingOfNote } from "../../src/reading/notes/note";
 import { world } from "../stand-in/vscode";
 import { highlight, home, Machine, openPdf, pause, pdfSaying, uriOf } from "../stand-in/window";
 import { paste } from "../unit/importer/table-folder";
@@ -96,7 +96,9 @@ async function play(script: Steps): Promise<void> {
           ? (step.audience ?? (isShared ? "group" : "personal"))
           : "personal";
         const note = highlight(`n-${at}`, page.session.paper!, "the tide", `${audience} text ${at}.`);
-        await gathered().change(page, { kind: "add", note: { ...note, audience: step.audience } });
+        const onSection =
+          at % 3 === 0 && ({ kind: "note", citation: undefined, answers: `read:${page.session.paper}/${at}` } as const);
+        await gathered().change(page, { kind: "add", note: { ...note, ...onSection, audience: step.audience } });
         written.push({ id: note.id, title: titleOf(page), body: note.body, audience });
         break;
       }
@@ -151,8 +153,9 @@ async function play(script: Steps): Promise<void> {
     }
     await services.library.refresh();
     await pause(1000);
+    const hasDone = (...kinds: readonly string[]) => script.slice(0, at + 1).some(({ kind }) => kinds.includes(kind));
     for (const page of await pages()) {
-      const shown = (await gathered().all(page)).filter(({ citation }) => citation?.reading === page.session.paper);
+      const shown = (await gathered().all(page)).filter((note) => readingOfNote(note) === page.session.paper);
       const describe = ({ body, audience }: Pick<(typeof shown)[number], "body" | "audience">) => `${body} ${audience}`;
       const expected = written
         .filter(({ title }) => title === titleOf(page))
@@ -160,19 +163,18 @@ async function play(script: Steps): Promise<void> {
         .toSorted();
       // A reading that is given another title keeps its notes too, since the title may only have been corrected.
       expect(shown.map(describe).toSorted(), `step ${at}, ${page.uri}`).toEqual(
-        script.some(({ kind }) => kind === "replace paper") ? expect.arrayContaining(expected) : expected,
+        hasDone("replace paper") ? expect.arrayContaining(expected) : expected,
       );
     }
     const { sessions: annotated, unmatched } = await libraryNotes(services.notes, services.library);
     const listed = [...annotated, ...unmatched].flatMap(({ notes }) => notes.map(({ id }) => id));
     expect([new Set(listed), leaks]).toEqual([new Set(written.map(({ id }) => id)), []]);
+    // A session that is given another paper, or another id for it, keeps its file.
+    for (const title of hasDone("replace paper", "change id") ? [] : titles) {
+      const files = Object.values(disk.textsUnder(home)).filter((text) => text.includes(`# Notes on “${title}`));
+      expect([[], [true]], `step ${at}`).toContainEqual(files.map((text) => text.includes("citekey:")));
+    }
   }
-  // A session that is given another paper, or another id for it, keeps its file.
-  if (!script.some(({ kind }) => ["replace paper", "change id", "import"].includes(kind)))
-    for (const title of titles)
-      expect(
-        Object.values(disk.textsUnder(home)).filter((text) => text.includes(`# Notes on “${title}`)).length,
-      ).toBeLessThan(2);
   machine.close();
 }
 

@@ -127,6 +127,7 @@ export const window = withDefaults({
   createWebviewPanel: (...args: Parameters<typeof world.createPanel>) => world.createPanel(...args),
   createOutputChannel: inert,
   createStatusBarItem: inert,
+  createTextEditorDecorationType: inert,
   onDidChangeWindowState: events.focus.event,
   withProgress: (_options: object, task: (progress: object, token: object) => unknown) =>
     task(inert(), new CancellationTokenSource().token),
@@ -139,6 +140,8 @@ export const window = withDefaults({
   },
   ...createPrompts(world),
 });
+
+export const DecorationRangeBehavior = { ClosedClosed: 1 };
 
 export const commands = withDefaults({
   executeCommand: async (command: string, ...args: readonly unknown[]) => {

@@ -30,12 +30,13 @@ import { sessionCommands } from "../commands/session-commands";
 import { startHereCommands } from "../commands/start-here";
 import { siteCommands } from "../commands/publish-season";
 import { versionCommands } from "../commands/version-commands";
+import { makeSelectionPrivate, shadePrivateText } from "../commands/private-text";
 
 export async function createServices(
   context: vscode.ExtensionContext,
   notesView: vscode.TreeView<NotesNode>,
 ): Promise<Services> {
-  void restoreSettings(context.globalState);
+  context.subscriptions.push(restoreSettings(context.globalState));
   const [coversText = "{}", core] = await Promise.all([
     readPrerendered(context.extensionUri, "covers.json"),
     createCoreServices(context),
@@ -73,9 +74,10 @@ export async function createServices(
     ...guideCommands(services),
     addQuestions: registerQuestionsPanel(services),
     moreCommands,
+    makePrivate: () => makeSelectionPrivate(services),
     ...userLabCommands(services),
     ...siteCommands(services),
   };
-  context.subscriptions.push(registerLanguageFeatures(core.library));
+  context.subscriptions.push(registerLanguageFeatures(core.library), shadePrivateText(services));
   return { ...services, commands, run: (id, subject) => runCommand(commands, core.log, id, subject) };
 }

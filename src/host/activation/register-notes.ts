@@ -35,7 +35,9 @@ export function registerNotes(
     entry.session.paper === undefined ? undefined : paperFiles().existing(entry, entry.session.paper);
   const notes = new NoteStore({ files, layout, versions, log, linkBase, prepare, pdfOf });
   const finder = new NoteFinder(library, notes);
-  const notesTree = new NotesTree(library, notes, finder, memory);
+  const migratedAnswers = paperProgress.migrate((uri) => library.session(uri));
+  const drafts = openDrafts(context, (key) => memory.get(key), migratedAnswers);
+  const notesTree = new NotesTree(library, notes, finder, memory, drafts);
   context.subscriptions.push(
     notes,
     registerSavedNotice(notes, library.noteFolders),
@@ -43,8 +45,6 @@ export function registerNotes(
     connectNotesView(view, { library, notes, notesTree }),
     updateRestoreContextKey(),
   );
-  const migratedAnswers = paperProgress.migrate((uri) => library.session(uri));
-  const drafts = openDrafts(context, (key) => memory.get(key), migratedAnswers);
   void saveUnfinishedNotes(drafts, (reading) => new GatheredNotes(notes, library, reading), library, log);
   return { notes, drafts, versions, versionFiles: new VersionFileSystem(versions), finder, notesTree };
 }

@@ -79,6 +79,7 @@ async function linksTo(
     case "earlier":
     case "unmatched":
     case "file":
+    case "draft":
       return undefined;
   }
 }

@@ -36,6 +36,7 @@ import { chooseNotesLocation } from "./notes-location";
 import { noteChoices } from "./note-choices";
 import { type ExportFile, saveExport } from "../library/save-export";
 import { stemOf } from "../library/note-locations";
+import { isObject } from "../../base/json";
 
 export function noteCommands(services: FeatureServices) {
   return {
@@ -50,6 +51,7 @@ export function noteCommands(services: FeatureServices) {
     openNote: async (subject) => {
       const node = treeNodeOf(subject);
       if (node?.kind === "note") await openNoteSource(gathered(services), node.entry, node.note.id);
+      else if (isObject(subject) && "draft" in subject) await services.notesTree.showDraft(subject["draft"]);
     },
     chooseNotesLocation: () => chooseNotesLocation(services),
     attachNote: (subject) => attachNote(services, subject),

@@ -18,10 +18,11 @@ import { pdfsInWorkspace } from "../library/papers/fingerprint";
 import type { PaperFiles } from "../library/papers/paper-files";
 import { homeOf } from "../library/papers/same-paper";
 import { baseName, filesUnder } from "../platform/files";
-import type { NoteIndex } from "./note-index";
+import type { NoteStore } from "./note-store";
 import { notePreview } from "./note-previews";
 import { recentPapers } from "./recent-papers";
 import { resolvePath, vaultAround } from "./vault-files";
+import { GatheredNotes } from "./gathered-notes";
 
 const choicesMax = 6;
 /** How long a search for files is reused, so that it is not repeated for each letter. */
@@ -51,7 +52,7 @@ const stemOf = (markdown: vscode.Uri): string => baseName(markdown).replace(/\.m
 
 export class LinkTargets {
   readonly #library: SessionLibrary;
-  readonly #notes: NoteIndex;
+  readonly #notes: NoteStore;
   readonly #paperFiles: PaperFiles;
   #pdfs: { readonly at: number; readonly found: Promise<readonly UnopenedPdf[]> } | undefined;
   #ownFiles: { readonly at: number; readonly found: Promise<readonly vscode.Uri[]> } | undefined;
@@ -62,7 +63,7 @@ export class LinkTargets {
   /** `recognise` reads an unopened PDF's title, and adds it to the library as if it had been viewed. */
   constructor(
     library: SessionLibrary,
-    notes: NoteIndex,
+    notes: NoteStore,
     paperFiles: PaperFiles,
     recognise: (pdf: vscode.Uri) => Promise<void>,
   ) {
@@ -105,7 +106,7 @@ export class LinkTargets {
     const opened = (await this.#library.openable())
       .filter(({ pdf }) => pdf?.isInMyPapers === false)
       .map((entry) => ({ entry, home: homeOf({ entry, reading: entry.session.id }, entries).entry }));
-    const matching = (all: typeof others): NoteLink[] =>
+    const matching = (all: typeof others): Promise<NoteLink>[] =>
       all
         .filter(({ entry, home }) => entry.uri !== from.uri && home.uri !== from.uri)
         .filter(({ entry: { session, pdf }, home }) =>
@@ -117,11 +118,11 @@ export class LinkTargets {
           ]),
         )
         .slice(0, choicesMax)
-        .map(({ home }) => this.#paperChoice(home));
-    const papers = uniqueBy([...matching([...own, ...opened]), ...matching(others)], ({ link }) => link).slice(
-      0,
-      choicesMax,
-    );
+        .map(({ entry, home }) => this.#paperChoice(entry, home));
+    const papers = uniqueBy(
+      await Promise.all([...matching([...own, ...opened]), ...matching(others)]),
+      ({ link }) => link,
+    ).slice(0, choicesMax);
     if (query.trim() === "" || papers.length === choicesMax) return papers;
     const annotated = await this.#notes.annotated(entries);
     if (!this.#ownFiles || Date.now() - this.#ownFiles.at > searchLastsMs)
@@ -149,9 +150,10 @@ export class LinkTargets {
     const home = homeOf({ entry: page, reading: page.session.id }, entries).entry;
     const isNamed = ({ name }: { readonly name: string }): boolean =>
       [page, home].some((entry) => this.#isNamed(entry, name) || this.#isNamed(entry, name.replace(/.*\//, "")));
-    return (await this.#notes.annotated(entries.filter(({ uri }) => uri !== page.uri && uri !== home.uri)))
+    const choices = (await this.#notes.annotated(entries.filter(({ uri }) => uri !== page.uri && uri !== home.uri)))
       .filter(({ notes }) => notes.some(({ author, body }) => author === undefined && wikiLinksIn(body).some(isNamed)))
       .map(({ entry }) => this.#paperChoice(entry));
+    return Promise.all(choices);
   }
 
   /** Returns the name of the file that takes the reader's notes, which may end in their own. */
@@ -163,11 +165,13 @@ export class LinkTargets {
     return namesOf(entry.session).has(nameKey(name)) || nameKey(this.#stemOf(entry)) === nameKey(name);
   }
 
-  #paperChoice(entry: SessionEntry): NoteLink {
-    const [paper] = mainPapers(entry.session);
-    const label = labelOf(entry);
+  /** The link names the file that takes the paper's notes, which may be another session's. */
+  async #paperChoice(entry: SessionEntry, home = entry): Promise<NoteLink> {
+    const [paper] = mainPapers(home.session);
+    const label = labelOf(home);
+    const { files } = await new GatheredNotes(this.#notes, this.#library).destination(entry);
     return {
-      link: formatWikiLink(this.#stemOf(entry), label),
+      link: formatWikiLink(stemOf(files.markdown), label),
       label,
       detail: paper?.authors.length ? sourceName(paper) : "",
     };

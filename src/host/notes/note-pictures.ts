@@ -46,6 +46,11 @@ export const pastedPictureName = (): { readonly id: string; readonly version: st
 
 const pastedIn = (body: string): readonly string[] => body.match(/\bn-[\w-]+\.pasted\.png/g) ?? [];
 
+const pastedFolder = /(?<=\]\()[^\s()]+(?=\/n-[\w-]+\.pasted\.png\))/g;
+
+/** For comparing a note's text across files, from which the paths to its pictures differ. */
+export const withoutPicturePaths = (body: string): string => body.replaceAll(pastedFolder, "");
+
 /** The paths to the folder of pictures from the files that a text was written for, and from the one that it goes to. */
 export interface Relinking {
   readonly from: readonly string[];
@@ -54,9 +59,7 @@ export interface Relinking {
 
 /** Makes the links to a note's pasted pictures work in another file. */
 const withPastedLinks = <N extends { readonly body?: string | undefined }>(note: N, paths: Relinking): N => {
-  const body = note.body?.replaceAll(/(?<=\]\()[^\s()]+(?=\/n-[\w-]+\.pasted\.png\))/g, (path) =>
-    paths.from.includes(path) ? paths.to : path,
-  );
+  const body = note.body?.replaceAll(pastedFolder, (path) => (paths.from.includes(path) ? paths.to : path));
   return body === note.body ? note : { ...note, body };
 };
 

@@ -56,4 +56,4 @@ export function describeNoteTarget(note: Note, { session }: SessionEntry): strin
   return citation.quotation === "" ? page : `“${truncatePreview(citation.quotation)}”, ${page}`;
 }
 
-const truncatePreview = (text: string): string => ellipsise(collapseWhitespace(text), maxPreviewLength);
+export const truncatePreview = (text: string): string => ellipsise(collapseWhitespace(text), maxPreviewLength);

@@ -9,11 +9,14 @@ import type { SessionEntry } from "../library/catalogue";
 import type { SessionLibrary } from "../library/library";
 import type { StateStore } from "../library/progress";
 import type { LostNote, NoteFinder } from "../notes/note-finder";
-import { notePreview, describeNoteTarget } from "../notes/note-previews";
+import { notePreview, describeNoteTarget, truncatePreview } from "../notes/note-previews";
 import { type AnnotatedSession, compareDescending, lastWritten } from "../notes/note-index";
 import type { NoteStore } from "../notes/note-store";
 import { formatCount } from "../../base/text";
 import { areSameNotes, type LibraryNotes, libraryNotes, type UnmatchedFile } from "../notes/library-notes";
+import { ignoring } from "../../wire/failures";
+import type { Drafts } from "../notes/drafts";
+import { showStrandedDraft, type StrandedDraft, strandedDrafts } from "../notes/stranded-drafts";
 
 interface NoteNode {
   readonly kind: "note";
@@ -31,9 +34,14 @@ export type NotesNode =
   | SessionNotesNode
   | { readonly kind: "lost"; readonly notes: readonly NoteNode[] }
   | { readonly kind: "earlier"; readonly sessions: readonly AnnotatedSession[]; readonly isFiltered: boolean }
-  | { readonly kind: "unmatched"; readonly files: readonly UnmatchedFile[] }
+  | { readonly kind: "unmatched"; readonly children: readonly NotesNode[] }
+  | { readonly kind: "draft"; readonly draft: StrandedDraft }
   | { readonly kind: "file"; readonly file: UnmatchedFile }
   | NoteNode;
+
+interface Contents extends LibraryNotes {
+  readonly drafts: readonly StrandedDraft[];
+}
 
 /** Further sessions are folded into one row, which also keeps the cost of a refresh constant. */
 const recentMax = 12;
@@ -44,22 +52,26 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
   readonly #notes: NoteStore;
   readonly #finder: NoteFinder;
   readonly #memory: StateStore;
+  readonly #drafts: Drafts;
+  /** Read again only when the library changes, since typing strands no draft. */
+  #stranded: Promise<readonly StrandedDraft[]> | undefined;
   readonly #changed = new vscode.EventEmitter<void>();
   readonly onDidChangeTreeData = this.#changed.event;
   readonly #subscriptions: vscode.Disposable;
   /** What the rows were built from. Undefined from a refresh until the editor asks for them, as it does if visible. */
-  #shown: Promise<LibraryNotes> | undefined;
+  #shown: Promise<Contents> | undefined;
   /** The URI of the session that is being read. */
   #current: string | undefined;
 
-  constructor(library: SessionLibrary, notes: NoteStore, finder: NoteFinder, memory: StateStore) {
+  constructor(library: SessionLibrary, notes: NoteStore, finder: NoteFinder, memory: StateStore, drafts: Drafts) {
+    this.#drafts = drafts;
     this.#library = library;
     this.#notes = notes;
     this.#finder = finder;
     this.#memory = memory;
     this.#subscriptions = vscode.Disposable.from(
       this.#changed,
-      library.onDidChange(() => this.#refreshIfChanged()),
+      library.onDidChange(() => this.#reloadDrafts()),
       notes.onDidChange(() => this.#refreshIfChanged()),
     );
   }
@@ -89,20 +101,35 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
   async #refreshIfChanged(): Promise<void> {
     if (!this.#shown) return;
     const [shown, current] = await Promise.all([this.#shown, this.#annotated()]);
-    if (!areSame(shown.sessions, current.sessions) || !areSame(shown.unmatched, current.unmatched)) this.refresh();
+    const hasSameNotes = areSame(shown.sessions, current.sessions) && areSame(shown.unmatched, current.unmatched);
+    if (!hasSameNotes || JSON.stringify(shown.drafts) !== JSON.stringify(current.drafts)) this.refresh();
   }
 
-  #annotated(): Promise<LibraryNotes> {
-    return libraryNotes(this.#notes, this.#library);
+  async #annotated(): Promise<Contents> {
+    this.#stranded ??= strandedDrafts(this.#drafts, this.#library).catch(ignoring("the notes are listed anyway", []));
+    const [notes, drafts] = await Promise.all([libraryNotes(this.#notes, this.#library), this.#stranded]);
+    return { ...notes, drafts };
+  }
+
+  #reloadDrafts(): Promise<void> {
+    this.#stranded = undefined;
+    return this.#refreshIfChanged();
+  }
+
+  async showDraft(id: unknown): Promise<void> {
+    const draft = (await this.#annotated()).drafts.find((each) => each.id === id);
+    if (draft) await showStrandedDraft(this.#drafts, draft);
+    await this.#reloadDrafts();
   }
 
   async getChildren(node?: NotesNode): Promise<NotesNode[]> {
     switch (node?.kind) {
       case "note":
       case "file":
+      case "draft":
         return [];
       case "unmatched":
-        return node.files.map((file) => ({ kind: "file", file }));
+        return [...node.children];
       case "lost":
         return [...node.notes];
       case "earlier":
@@ -119,7 +146,10 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
     this.#shown ??= this.#annotated();
     const shown = await this.#shown;
     const visible = filtered(shown.sessions, filter);
-    const unmatched = filtered(shown.unmatched, filter);
+    const unmatched: readonly NotesNode[] = [
+      ...filtered(shown.unmatched, filter).map((file) => ({ kind: "file" as const, file })),
+      ...(filter.length > 0 ? [] : shown.drafts).map((draft) => ({ kind: "draft" as const, draft })),
+    ];
     const lost: NoteNode[] = [];
     const attached: AnnotatedSession[] = [];
     for (const session of visible) {
@@ -146,7 +176,7 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
       ...(lost.length === 0 ? [] : [{ kind: "lost" as const, notes: lost }]),
       ...attached.filter((each) => recent.has(each)).map((each) => sessionNode(each, each === open || isFiltered)),
       ...(earlier.length === 0 ? [] : [{ kind: "earlier" as const, sessions: earlier, isFiltered }]),
-      ...(unmatched.length === 0 ? [] : [{ kind: "unmatched" as const, files: unmatched }]),
+      ...(unmatched.length === 0 ? [] : [{ kind: "unmatched" as const, children: unmatched }]),
     ];
   }
 
@@ -159,7 +189,9 @@ export class NotesTree implements vscode.TreeDataProvider<NotesNode>, vscode.Dis
       case "earlier":
         return earlierItem(node.sessions.length);
       case "unmatched":
-        return unmatchedItem(node.files.length);
+        return unmatchedItem();
+      case "draft":
+        return draftItem(node.draft);
       case "file":
         return fileItem(node.file);
       case "note":
@@ -214,11 +246,10 @@ function earlierItem(count: number): vscode.TreeItem {
   return item;
 }
 
-function unmatchedItem(count: number): vscode.TreeItem {
+function unmatchedItem(): vscode.TreeItem {
   const item = new vscode.TreeItem(vscode.l10n.t("Other notes"), vscode.TreeItemCollapsibleState.Expanded);
   item.id = "unmatched";
   item.iconPath = new vscode.ThemeIcon("archive");
-  item.description = formatCount(count, "file");
   item.tooltip = vscode.l10n.t(
     "The session or paper of these notes has been removed, or is in a folder that is not open.",
   );
@@ -232,6 +263,15 @@ function fileItem({ entry, file: { markdown }, notes }: UnmatchedFile): vscode.T
   item.description = formatCount(notes.length, "note");
   item.tooltip = markdown.fsPath;
   item.command = { command: "vscode.open", title: vscode.l10n.t("Open"), arguments: [markdown] };
+  return item;
+}
+
+function draftItem({ id, text }: StrandedDraft): vscode.TreeItem {
+  const item = new vscode.TreeItem(truncatePreview(text));
+  item.id = `draft ${id}`;
+  item.iconPath = new vscode.ThemeIcon("edit");
+  item.description = vscode.l10n.t("draft");
+  item.command = { command: commandId("openNote"), title: vscode.l10n.t("Open"), arguments: [{ draft: id }] };
   return item;
 }
 

@@ -44,7 +44,7 @@ function shadeLink(state: StateInline, silent: boolean): boolean {
 export const isDiagram = (fenceInfo: string): boolean => /^mermaid\b/i.test(fenceInfo.trim());
 
 /** In Mermaid, a comment runs to the end of its line, and "%%{ … }%%" is a directive. */
-export const diagramComment = /(?<!\})%%(?!\{).*/g;
+export const diagramComment = /(?<!\})%%(?!\{)[^\r\n]*/g;
 
 export function shadingPlugin(md: MarkdownIt): void {
   const { fence } = md.renderer.rules;

@@ -63,7 +63,7 @@ export function parseCitationBlock(
   readings: ReadonlySet<string>,
 ): CitedWords | undefined {
   // Replace the quote markers with spaces, which preserves offsets.
-  const words = quoted.replaceAll(/^> ?/gm, (mark) => " ".repeat(mark.length));
+  const words = quoted.replaceAll(/(?<=^|\n)> ?/g, (mark) => " ".repeat(mark.length));
   const linked = words.includes("/paper?") ? parseLinkedCitation(quoted, words, readings) : undefined;
   if (linked) return linked;
   const attributions = allMatches(words, inlineAttributionPattern).findLast(({ 1: reading = "" }) =>

@@ -17,8 +17,8 @@ export function asSaved(typed: string, saved: string): string {
 
 export const isSavedAs = (typed: string, saved: string): boolean => asSaved(typed, saved) === trimBody(saved);
 
-/** Skips fenced code, and captures the marks of a heading. */
-const headingPattern = /(?<=^|\n) {0,3}(?:(`{3,}(?![^\n]*`)|~{3,})[^]*?(?:\n {0,3}\1|$)|(#{1,6})(?=[ \t]))/g;
+/** Skips fenced code, and captures a heading's marks. Pages have no parser, so indented lines are all left alone. */
+const headingPattern = /(?<=^|\n)(?:[ \t>*+\d.)-]*(`{3,}(?![^\n]*`)|~{3,})[^]*?(?:\n[ \t>]*\1|$)|(#{1,6})(?=[ \t]))/g;
 
 /** Shifts a note's headings to level 3 and below, because it lies under a level-2 heading in its file or an export. */
 export function withHeadingsDemoted(body: string): string {

@@ -120,5 +120,6 @@ export function inverseChange(change: NoteChange, before: Note | undefined): Not
     ...(fields.target !== undefined && { target: original.target }),
     ...(fields.audience !== undefined && { audience: before.audience }),
   };
-  return { kind: "edit", id, fields: restored, ...(fields.body !== undefined && { base: { kind, body, citation } }) };
+  const needsBase = fields.body !== undefined || fields.audience !== undefined;
+  return { kind: "edit", id, fields: restored, ...(needsBase && { base: { kind, body, citation } }) };
 }

@@ -4,10 +4,10 @@
 import { collapseWhitespace } from "../../base/text";
 
 const kindWords = "Note|Highlight|Question|To-?do";
-const headingPattern = /^#{1,6}[ \t]+(.*?)[ \t]*\^(n-[\w-]+)[ \t]*$/;
-const labelPattern = /^(?:[-*+][ \t]+(?=\[.\][ \t]|\*\*|__)|(?=\*\*|__))(.*\S)\s+\^(n-[\w-]+)[ \t]*$/u;
+const headingPattern = /^#{1,6}[ \t]+(.*?)[ \t]*\^(n-[\w-]+)[ \t]*$/s;
+const labelPattern = /^(?:[-*+][ \t]+(?=\[.\][ \t]|\*\*|__)|(?=\*\*|__))(.*\S)\s+\^(n-[\w-]+)[ \t]*$/su;
 /** Requires an id as long as a generated one, so that "2 ^n-1" remains text. */
-const plainPattern = /^(?!\\)(\S.*?)\s+\^(n-\w{8,})[ \t]*$/;
+const plainPattern = /^(?!\\)(\S.*?)\s+\^(n-\w{8,})[ \t]*$/s;
 /** One of our labels, with words that the user has typed after its id. */
 const overrunPattern = /^([^^]*) (\^n-\w{8,}) ([^^]*[^\s^])\s*$/;
 const boldKind = new RegExp(String.raw`^(\[.\] )?(\*\*|__)(${kindWords})\2`, "iu");

@@ -121,9 +121,13 @@ export interface Note extends NoteContent {
   readonly modified: string;
 }
 
+/** Returns the id of the reading that a note cites, or on one of whose sections it was written. */
+export const readingOfNote = ({ citation, answers = "" }: Pick<Note, "citation" | "answers">): string | undefined =>
+  citation?.reading ?? /^read:([^/]+)\//.exec(answers)?.[1];
+
 /** Whether a note is attached to a paper alone, so that it needs no particular session. */
-export const isOnPaper = ({ citation, target }: Pick<Note, "citation" | "target">): boolean =>
-  citation !== undefined && target.quote === undefined && target.point === undefined;
+export const isOnPaper = (note: Pick<Note, "citation" | "answers" | "target">): boolean =>
+  readingOfNote(note) !== undefined && note.target.quote === undefined && note.target.point === undefined;
 
 /** Whether a note is an unfinished to-do or an unanswered question. */
 export function isUnresolved({ kind, done }: Pick<Note, "kind" | "done">): boolean {

@@ -283,7 +283,7 @@ export const textAbove = ({ between }: NoteBlock): string =>
 
 /** Returns the text below a note's quotation. */
 export function textBelow(block: NoteBlock): string {
-  const typed = block.typed.replaceAll(/^> ?/gm, "").trim();
+  const typed = block.typed.replaceAll(/(?<=^|\n)> ?/g, "").trim();
   const rest = block.rest.replaceAll("\r\n", "\n");
   const touchesLabel = block.passage === "" && block.cited === "";
   return joinParagraphs(typed, unescapeBody(trimBlankLines(touchesLabel ? withFirstLinesUnindented(rest) : rest)));

@@ -31,7 +31,7 @@ export function recoverCitation(
     return { citation: written && { ...written, ...source }, body };
   const passage = (words: string) => ({ quotation: words, around: contextOf(anchor, words), ...source });
   if (written) return { citation: { ...written, ...(exact !== undefined && { page }), ...passage(quotation) }, body };
-  const quoted = /^(?:>.*(?:\n|$))+/.exec(body)?.[0] ?? "";
+  const quoted = /^(?:>[^\n]*(?:\n|$))+/.exec(body)?.[0] ?? "";
   const words = blockQuoteLines(quoted).join("\n");
   if (reading === undefined || (quoted === "" && exact === undefined)) return { citation: undefined, body };
   if (exact !== undefined && !quotesSamePassage(words, exact))

@@ -61,6 +61,7 @@ import { quotationWords } from "./quotation-text";
 import { headingsAboveNotes, readSummary, withSummary } from "./summary";
 import type { Problem } from "../session/problem";
 import type { Session } from "../session/session";
+import { assertJoinsUp } from "../lossless";
 
 /** The contents of the two files. A missing file is empty. */
 export interface NoteFileContents {
@@ -234,7 +235,7 @@ export function changeSummary(
   const body =
     change.kind === "add" ? mergeNoteBodies("", change.note.body, current?.body ?? "") : (outcome.note?.body ?? "");
   const markdown =
-    body === current?.body ? texts.markdown : withSummary(parseFiles(texts, session), body, titleOf(session));
+    body === current?.body ? texts.markdown : withSummary(parseForWriting(texts, session), body, titleOf(session));
   if (markdown === texts.markdown) return texts;
   const anchors = serializeAnchorsFile({ ...anchorsFile, summary: { source: session.id, modified: at } });
   const isOnlyUntagged = lettersAndDigits(withoutPrivateTags(current?.body ?? "")) === lettersAndDigits(body);
@@ -246,7 +247,7 @@ export function changeSummary(
 function withLostTagsRestored(texts: NoteFileContents, session: Session): NoteFileContents {
   const { notes } = readNotes(texts.markdown, texts.anchors, session);
   const taggedIds = new Set(notes.flatMap(({ id, body }) => (hasPrivateTag(body) ? id : [])));
-  const file = parseFiles(texts, session);
+  const file = parseForWriting(texts, session);
   const lost = noteBlocks(file).filter(
     (block) => taggedIds.delete(block.id) && !hasPrivateTag(rawTextOf(block) + block.later),
   );
@@ -473,6 +474,13 @@ export function parseFiles({ markdown, anchors }: NoteFileContents, session: Ses
   const file = { parts: withItemTextAssigned(parts), eol };
   lastParsed.set(session, { texts: { markdown, anchors }, parsed: { ...file, anchors: anchorsFile } });
   return { ...file, anchors: anchorsFile };
+}
+
+/** Throws if writing the parts back would lose any text. */
+function parseForWriting(texts: NoteFileContents, session: Session): ParsedFiles {
+  const file = parseFiles(texts, session);
+  assertJoinsUp(file.parts.map(rawTextOf), texts.markdown);
+  return file;
 }
 
 const readingsOf = ({ readings }: Session): ReadonlySet<string> => new Set(readings.map(({ id }) => id));

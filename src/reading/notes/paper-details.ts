@@ -8,7 +8,7 @@ import { parseAnchorsFile, serializeAnchorsFile } from "./anchors-file";
 import { plainAttribution } from "./citation-block";
 import { titleWith, withAnnotationsHeading } from "./edit-notes-file";
 import { type Properties, propertiesOf, withFileId, withProperties, withTagChange } from "./front-matter";
-import type { Note } from "./note";
+import { type Note, readingOfNote } from "./note";
 import { completedAnchors, type NoteFileContents, parseFiles, readNotes, reasonNotToWrite } from "./notes";
 import { type NoteBlock, noteBlocks, serializeNotesFile } from "./notes-file";
 import { withPageAndColour } from "./notes-heading";
@@ -87,8 +87,9 @@ export function withPaperDetails(
   const [wasHeading, isHeading] = [file, described].map((each) => noteBlocks(each)[0]?.title.startsWith("#"));
   const markdown = serializeNotesFile(wasHeading && !isHeading ? withAnnotationsHeading(described) : described);
   const subjects = mainReadings(publicSession(session)).map(({ id }) => id);
+  const annotated = new Set([...notes.values()].map(readingOfNote));
   const listed = session.readings
-    .filter(({ id }) => subjects.includes(id) || cited.has(id))
+    .filter(({ id }) => subjects.includes(id) || annotated.has(id))
     .map((reading) => publicSession(session).readings.find(({ id }) => id === reading.id) ?? reading);
   const papers = uniqueBy([...asRecordedPapers(listed), ...replaced], (paper) => JSON.stringify(paper));
   const detailed = withProperties(markdown, written, properties, file.eol);

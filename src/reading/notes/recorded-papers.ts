@@ -4,13 +4,13 @@ import { isObject, parseJson, stringOrEmpty } from "../../base/json";
 import { isSamePaper } from "../papers/resolve-paper";
 import { type Reading, readingKinds, readingRoles } from "../session/session";
 import type { AnchorsFile } from "./anchors-file";
-import type { Note } from "./note";
+import { isSummary, type Note, readingOfNote, summaryStep } from "./note";
 
 export interface RecordedPaper extends Pick<
   Reading,
   "id" | "role" | "kind" | "title" | "authors" | "year" | "link" | "pdf" | "sameAs"
 > {
-  /** The ids of the notes on this paper, if its reading's id has since been given to another. */
+  /** The ids of the notes on this paper, and “summary”, if the file's later notes may be on another. */
   readonly notes?: readonly string[];
 }
 
@@ -51,12 +51,17 @@ export function recordedPapers(anchors: AnchorsFile, mainReading?: string): read
 export const isStillListed = (paper: RecordedPaper, readings: readonly Reading[]): boolean =>
   readings.some((reading) => reading.id === paper.id && (reading.title === paper.title || isSamePaper(reading, paper)));
 
+/** A summary's id depends on its file's path. */
+const keyOf = (note: Note): string => (isSummary(note) ? summaryStep : note.id);
+
 export const notesOnPaper = (paper: RecordedPaper, notes: readonly Note[]): readonly Note[] =>
-  notes.filter(({ id, citation }) => citation?.reading === paper.id && (paper.notes?.includes(id) ?? true));
+  notes
+    .filter((note) => (isSummary(note) ? paper.role !== "related" : readingOfNote(note) === paper.id))
+    .filter((note) => paper.notes?.includes(keyOf(note)) ?? true);
 
 /** Returns the record of a paper for these notes alone. Empty if none of them is on the paper. */
 export function limitedToNotes(paper: RecordedPaper, notes: readonly Note[]): readonly RecordedPaper[] {
-  const ids = notesOnPaper(paper, notes).map(({ id }) => id);
+  const ids = notesOnPaper(paper, notes).map(keyOf);
   return ids.length === 0 ? [] : [{ ...paper, notes: ids }];
 }
 
@@ -67,9 +72,12 @@ export function replacedPapers(
   notes: readonly Note[],
 ): readonly RecordedPaper[] {
   const assigned = new Set(recorded.flatMap((paper) => paper.notes ?? []));
-  const unassigned = notes.filter(({ id }) => !assigned.has(id));
+  const unassigned = notes.filter((note) => isSummary(note) || !assigned.has(note.id));
   return recorded.flatMap((paper) => {
-    if (paper.notes || !readings.some(({ id }) => id === paper.id)) return paper;
-    return isStillListed(paper, readings) ? [] : limitedToNotes(paper, unassigned);
+    if (paper.notes) return paper;
+    if (isStillListed(paper, readings)) return [];
+    if (readings.some(({ id }) => id === paper.id)) return limitedToNotes(paper, unassigned);
+    // The id still names only this paper, but a later summary will be about the new one.
+    return [{ ...paper, role: "related" as const }, ...limitedToNotes(paper, notes.filter(isSummary))];
   });
 }

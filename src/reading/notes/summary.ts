@@ -6,7 +6,7 @@ import { collapseWhitespace, foldedWords } from "../../base/text";
 import { readIntendedBlocks } from "../markdown/block-model";
 import { withoutComments } from "../publishing/comments";
 import { frontMatterIn } from "./front-matter";
-import { trimBlankLines } from "./note-body";
+import { trimBlankLines, trimBody } from "./note-body";
 import { boundariesIn } from "./note-extent";
 import { escapeProse, unescapeProse } from "./note-text";
 import { annotationsHeading, type NotesFile, type Part, rawTextOf } from "./notes-file";
@@ -19,7 +19,7 @@ interface Layout {
   readonly eol: string;
 }
 
-const titlePattern = /^(?:[ \t]*\r?\n)*#[ \t].*\r?(?:\n|$)/;
+const titlePattern = /^(?:[ \t]*\r?\n)*#[ \t][^\n]*(?:\n|$)/;
 
 const annotationsHeadingAtEnd = new RegExp(String.raw`(?<=^|\n)${annotationsHeading}\r?\n\s*$`);
 const annotationsHeadingAtStart = new RegExp(String.raw`^${annotationsHeading}\r?\n(?:[ \t]*\r?\n)*`);
@@ -50,15 +50,13 @@ function layoutOf({ parts, eol }: NotesFile): Layout {
   return { head, hasTitle: title !== "", stretches: [{ ...first, raw: first.raw.slice(head.length) }, ...others], eol };
 }
 
-const textOf = (raw: string): string => trimBlankLines(raw.replaceAll("\r\n", "\n"));
-
 /** Returns the summary's text, and the 0-based line on which it starts. */
 export function readSummary(file: NotesFile): { readonly text: string; readonly line: number } {
   const { head, stretches } = layoutOf(file);
   const first = stretches.findIndex(({ raw }) => raw.trim() !== "");
   const above = head + stretches.slice(0, Math.max(first, 0)).reduce((text, { raw, note }) => text + raw + note, "");
   const blank = /^\s*\n/.exec(stretches[first]?.raw ?? "")?.[0] ?? "";
-  const texts = stretches.filter(({ raw }) => raw.trim() !== "").map(({ raw }) => unescapeProse(textOf(raw)));
+  const texts = stretches.filter(({ raw }) => raw.trim() !== "").map(({ raw }) => unescapeProse(trimBody(raw)));
   return { text: texts.join("\n\n"), line: (above + blank).split("\n").length - 1 };
 }
 
@@ -84,7 +82,7 @@ export function headingsAboveNotes({ parts }: NotesFile): ReadonlyMap<string, st
 /** Replaces the summary. Stretches whose text is unchanged keep their bytes. `title` is for a file that lacks one. */
 export function withSummary(file: NotesFile, summary: string, title: string): string {
   const { head, hasTitle, stretches, eol } = layoutOf(file);
-  const old = stretches.map(({ raw }) => textOf(raw));
+  const old = stretches.map(({ raw }) => trimBody(raw));
   const texts = distribute(sectionsOf(escapeProse(summary), old), old);
   const written = stretches.map(({ raw, note }, at) => {
     const text = texts[at] ?? "";

@@ -9,7 +9,7 @@ import { hasRangeMark } from "./private-ranges";
 export const pointComment = /^\s*<!--\s*point:\s*([\w.-]+?)(\s+answered)?\s*-->\s*$/;
 
 /** More generous than `pointComment`, because minutes that are written by hand may give any status. */
-export const opensPointMinutes = (line: string): boolean => /^\s*<!--\s*point:(?:(?!-->).)*-->\s*$/i.test(line);
+export const opensPointMinutes = (line: string): boolean => /^\s*<!--\s*point:(?:(?!-->).)*-->\s*$/is.test(line);
 
 export const textOf = ({ start, end }: Block, lines: readonly string[]): string => lines.slice(start, end).join("\n");
 

@@ -23,7 +23,8 @@ export type PublicSeason = Public<Omit<Season, "sessions">> & { readonly session
 const privateTag =
   /(?:#(?:[\p{L}\p{M}\p{N}_/-]*\/)?|```ad-)private(?!er(?:s|ing)?\b|(?<=[\w./]#private)[a-z\d])(?:[_/-]?[a-z\d])*|\[!private[\w/-]*[\]|]|\[\[private(?:\\?\|[^\]\n]{0,40})?\]\]|\b(?:status|visibility|access|privacy)::[ \t]*private(?![\w-]| \w)|\bprivate::[ \t]*(?:true|yes)\b|\bpublic::[ \t]*(?:false|no)\b|\btags?::(?:[^\n,]{0,40},){0,20}[ \t[]*private(?![\w-]| \w)/iu;
 
-export const hasPrivateTag = (text: string): boolean => privateTag.test(text);
+/** The first test is much faster, and rules out most texts. */
+export const hasPrivateTag = (text: string): boolean => /private|public::/i.test(text) && privateTag.test(text);
 
 /** Whether the text of a note makes all of that note private. */
 export const makesNotePrivate = (text: string): boolean => hasPrivateTag(text) || hasUnclosedRange(text);

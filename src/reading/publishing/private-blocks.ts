@@ -43,7 +43,7 @@ interface Position {
 
 /** To a formatter, a comment that starts a line is a block, which runs to the end of the line that closes it. */
 const startsWithComment = /^[\s>]*<!--/;
-const endsWithComment = /(?:^|\n)[ \t>]*<!--(?:(?!-->)[^])*-->.*$/;
+const endsWithComment = /(?:^|\n)[ \t>]*<!--(?:(?!-->)[^])*-->[^\n]*$/;
 
 /**
  * Rejoins the paragraphs that a comment has split, as one does when wrapping happens to give it lines of its own. A

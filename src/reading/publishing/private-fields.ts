@@ -22,7 +22,7 @@ export function withoutPrivateParts(source: string, also?: AlsoWithheld): string
   return opening + fields + closing + withoutPrivateText(source.slice(bodyOffset), { ...also, readings });
 }
 
-function privateReadingIds(yaml: string): readonly string[] {
+export function privateReadingIds(yaml: string): readonly string[] {
   if (!/private/i.test(yaml)) return [];
   const shown = readingIds(withoutPrivateFields(yaml));
   return readingIds(yaml).filter((id) => !shown.includes(id));
@@ -56,6 +56,17 @@ export function publicProblems(
  */
 export function withoutPrivateFields(yaml: string, readings: readonly string[] = []): string {
   if (!hasPrivateMarks(yaml) && !/private/i.test(yaml)) return yaml;
+  const withheld = new Set(privateFieldLines(yaml, readings));
+  return withoutCommentsInValues(
+    yaml
+      .split(/(?<=\n)/)
+      .filter((_, at) => !withheld.has(at))
+      .join(""),
+  );
+}
+
+/** Returns the 0-based lines that `withoutPrivateFields` removes whole. */
+export function privateFieldLines(yaml: string, readings: readonly string[]): readonly number[] {
   const openings = openingsOfPrivateValues(yaml, readings);
   // YAML allows a list to start in the same column as its field.
   const depthOf = (line: string): number => line.search(/\S|$/) + (/^\s*-\s/.test(line) ? 0.5 : 0);
@@ -65,12 +76,7 @@ export function withoutPrivateFields(yaml: string, readings: readonly string[] =
     if (indent === Infinity && (hasPrivateTag(line) || openings.has(at))) indent = depthOf(line);
     return indent === Infinity;
   };
-  return withoutCommentsInValues(
-    yaml
-      .split(/(?<=\n)/)
-      .filter(isKept)
-      .join(""),
-  );
+  return yaml.split(/(?<=\n)/).flatMap((line, at) => (isKept(line, at) ? [] : at));
 }
 
 /** The fields that name an entry of a list, as a heading names its section. */

@@ -35,7 +35,7 @@ function taggedFooter(blocks: readonly Block[], lines: readonly string[]): Block
 
 /** Matches a field of the front matter with its nested lines. `name` is a pattern. */
 const fieldPattern = (name: string, flags = ""): RegExp =>
-  new RegExp(String.raw`^["']?${name}["']?[ \t]*:.*(?:\r?\n(?:[ \t#-].*)?)*`, `im${flags}`);
+  new RegExp(String.raw`^["']?${name}["']?[ \t]*:[^\r\n]*(?:\r?\n(?:[ \t#-][^\r\n]*)?)*`, `im${flags}`);
 
 /** The properties by which vaults and site generators hold a page back, with the values that do so. */
 const holdingValues = [

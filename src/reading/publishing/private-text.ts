@@ -26,6 +26,7 @@ import { hasPrivateTag, newPrivateLineTest, type Public } from "./privacy";
 import { coveredRanges, withParagraphsJoined } from "./private-blocks";
 import { linesInRanges } from "./private-ranges";
 import { linesNaming, linesQuoting } from "./repeated-questions";
+import { withLineFeeds } from "../lossless";
 
 export interface AlsoWithheld {
   readonly minutes?: boolean;
@@ -49,8 +50,6 @@ interface Remainder {
   /** The offset of each character in the original. */
   readonly origins: readonly number[];
 }
-
-const withLineFeeds = (markdown: string): string => markdown.replace(/\r\n?/g, "\n");
 
 const mayWithhold = (markdown: string, { minutes, points = [], readings = [] }: AlsoWithheld): boolean =>
   hasPrivateTag(markdown) ||
@@ -105,6 +104,20 @@ export function withheldLines(markdown: string, rules: Rules = {}): WithheldLine
     offset += line.length + 1;
   }
   return { whole, touched };
+}
+
+/** Returns the stretches that the filter removes from a text whose lines end in "\n". White space does not end one. */
+export function withheldSpans(text: string, also: AlsoWithheld = {}): readonly Span[] {
+  if (!mayWithhold(text, also)) return [];
+  const kept = new Set(remainderOf(text, also).origins);
+  const spans: { from: number; to: number }[] = [];
+  let open: (typeof spans)[number] | undefined;
+  for (const { index } of text.matchAll(/\S/g)) {
+    if (kept.has(index)) open = undefined;
+    else if (open) open.to = index + 1;
+    else spans.push((open = { from: index, to: index + 1 }));
+  }
+  return spans;
 }
 
 /** Returns the first line that is withheld only because of the source's layout, which a formatter may change. */
@@ -267,6 +280,6 @@ function withUnusedDefinitions(
 
 /** Removes the names from questions. The guide's own label stays. */
 export const withoutNames = (markdown: string): string =>
-  markdown.replace(/^[\s>]*:{3,}\s*point\b.*$/gm, (header) =>
+  markdown.replace(/^[\s>]*:{3,}\s*point\b[^\r\n]*/gm, (header) =>
     header.replace(/\sby=(?!"guide"|guide\b)(?:"[^"]*"|\S*)/g, ""),
   );

@@ -4,6 +4,7 @@ import type { TextSpan } from "../../reading/notes/searchable-text";
 import type { Note } from "../../wire/note";
 import { newNoteId } from "./note-drafts";
 import type { LocatedNote, NoteLocation, NoteLocator, Passage } from "./note-location";
+import { defaultAudience } from "./page-group";
 
 interface HighlightedText {
   readonly notes: readonly LocatedNote[];
@@ -26,7 +27,14 @@ export function highlightChange(
   colour: Note["colour"],
   { notes, spanOf, passageAt, fieldsAt }: HighlightedText,
 ): NoteChange | undefined {
-  const content = { id: newNoteId(), kind: "highlight", done: false, colour, body: "" } as const;
+  const content = {
+    id: newNoteId(),
+    kind: "highlight",
+    done: false,
+    colour,
+    body: "",
+    audience: defaultAudience(),
+  } as const;
   const added: NoteChange = { kind: "add", note: { ...content, target: { session: "" }, ...fieldsAt(passage) } };
   const span = spanOf(passage);
   if (!span) return added;
@@ -42,7 +50,9 @@ export function highlightChange(
   if (overlapped.some((each) => contains(each, span) && (alike.includes(each) || contains(span, each))))
     return undefined;
   const [extended, ...others] = alike;
-  if (!extended || others.length > 0) return added;
+  // Extending a shared highlight would share the new words too.
+  if (!extended || others.length > 0 || (extended.note.audience === "group" && content.audience !== "group"))
+    return added;
   const union = { start: Math.min(span.start, extended.start), end: Math.max(span.end, extended.end) };
   return { kind: "edit", id: extended.note.id, fields: fieldsAt(passageAt(union)) };
 }

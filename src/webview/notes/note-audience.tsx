@@ -1,5 +1,5 @@
 // Says who can read a note, and lets its writer change that: a menu on a card, and a switch in an editor.
-import type { JSX } from "preact";
+import type { JSX, Ref } from "preact";
 import { isOnPaper, isSummary, type NoteAudience, noteAudiences } from "../../reading/notes/note";
 import { type PrivacyCause, privacyOf } from "../../reading/publishing/privacy";
 import { Icon } from "../../views/icon";
@@ -63,7 +63,7 @@ export function AudienceMenu({ note, choose }: MenuProps): JSX.Element | null {
       </span>
     );
   if (author !== undefined || (!group && audience === "personal")) return null;
-  const website = audience === "group" ? note.website : group?.website;
+  const website = audience === "group" || isSummary(note) ? note.website : group?.website;
   const isShareable = audience === "group" || canShare(group, isOnPaper(note) || isSummary(note), note);
   const items = noteAudiences
     .filter((each) => each === "personal" || isShareable)
@@ -96,6 +96,8 @@ interface NoticeProps {
   readonly cause: PrivacyCause | undefined;
   /** Undefined for a new note. */
   readonly note: Note | undefined;
+  /** Set for a summary, which no website includes. */
+  readonly isNeverPublished?: boolean;
 }
 
 interface SwitchProps extends NoticeProps, Pick<MenuProps, "choose"> {
@@ -126,7 +128,13 @@ export function AudienceSwitch({ audience, cause, note, isAboutPaper, choose }: 
 }
 
 /** Says where the text that is being written will go. */
-export function AudienceNotice({ audience, cause, note, id }: NoticeProps & { readonly id?: string }): JSX.Element {
+export function AudienceNotice({
+  audience,
+  cause,
+  note,
+  isNeverPublished,
+  id,
+}: NoticeProps & { readonly id?: string }): JSX.Element {
   const group = useStore(pageGroup);
   const readers = note?.audience === "group" ? note : group;
   return (
@@ -136,8 +144,23 @@ export function AudienceNotice({ audience, cause, note, id }: NoticeProps & { re
           <Icon name="lock" /> Private. {explain(cause)}
         </>
       ) : (
-        readers && describe(audience, readers.website)
+        readers && describe(audience, isNeverPublished ? undefined : readers.website)
       )}
     </p>
+  );
+}
+
+/** The switch and the notice in one row, for a field that has no editor around it. */
+export function AudienceRow({
+  row = null,
+  ...props
+}: SwitchProps & { readonly row?: Ref<HTMLDivElement> }): JSX.Element | null {
+  const group = useStore(pageGroup);
+  if (!group && !props.cause && props.note?.audience !== "group") return null;
+  return (
+    <div class="audience-row" ref={row}>
+      <AudienceSwitch {...props} />
+      <AudienceNotice {...props} />
+    </div>
   );
 }

@@ -1,6 +1,6 @@
 // The content of a note editor: how it starts, when it is worth keeping, and the change that saves it.
 import { memoize } from "../../base/maps";
-import type { AddedNote, NoteChange } from "../../reading/notes/note-change";
+import type { AddedNote, NoteChange, NoteFields } from "../../reading/notes/note-change";
 import { idFromBytes } from "../../wire/id-from-bytes";
 import type { Note, NoteDraft, NoteTarget } from "../../wire/note";
 import {
@@ -93,10 +93,17 @@ export function isAlreadySaved(draft: NoteDraft, notes: readonly Note[]): boolea
  * Returns the audience that a draft's editor shows. "Group" holds only if the reader chose it for this draft, or if the
  * note is still the group's, so that a draft never shares a note again that was withdrawn elsewhere.
  */
-export function audienceOfDraft({ audience, baseAudience }: NoteDraft, note: Note | undefined): NoteAudience {
+export function audienceOfDraft(
+  { audience, baseAudience }: Pick<NoteDraft, "audience" | "baseAudience">,
+  note: Note | undefined,
+): NoteAudience {
   const isInherited = audience === undefined || (audience === "group" && baseAudience === "group");
   return isInherited ? (note?.audience ?? "personal") : audience;
 }
+
+/** An edit always insists on "Only me", but asks for "Group" only to move a note there. */
+export const audienceField = (audience: NoteAudience, note: Note): Pick<NoteFields, "audience"> =>
+  audience === "group" && note.audience === "group" ? {} : { audience };
 
 /** Returns what makes a draft private. Such a draft is personal, whichever audience was chosen. */
 export const privacyOfDraft = (
@@ -111,9 +118,8 @@ export function changeFromDraft(draft: NoteDraft, notes: readonly Note[], locato
   const body = note && isSummary(note) ? text : withHeadingsDemoted(text);
   const audience = privacyOfDraft(draft, note) ? "personal" : audienceOfDraft(draft, note);
   const cited = !locator.isPaper ? { citation: citation ?? null } : citation?.quotation.trim() ? { citation } : {};
-  const staysShared = audience === "group" && note?.audience === "group";
   if (note)
-    return { kind: "edit", id: note.id, fields: { kind, body, ...cited, ...(!staysShared && { audience }) }, base };
+    return { kind: "edit", id: note.id, fields: { kind, body, ...cited, ...audienceField(audience, note) }, base };
   const content = { id: newNoteId(), kind, done, colour, target: { session: "" }, citation, body, audience };
   return { kind: "add", note: { ...content, ...locator.fieldsAt(draftLocation(draft)) } };
 }

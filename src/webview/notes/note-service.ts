@@ -24,7 +24,6 @@ import { guideLocator, type NoteLocator } from "./note-location";
 import { NoteUndo } from "./note-undo";
 import { isChangedBy, noNotes, type NotesState, updateNotes, visibleNotes } from "./notes-state";
 import type { NoteAudience } from "../../reading/notes/note";
-import { defaultAudience } from "./page-group";
 
 interface Dependencies {
   readonly drafts: DraftStore;
@@ -40,9 +39,10 @@ interface Dependencies {
 
 type PendingChange = DraftOf<"change">;
 
+/** A note that is a by-product, such as the record of a question that was asked, has shown no audience. */
 const withAudience = (change: NoteChange): NoteChange =>
   change.kind === "add" && !change.note.audience
-    ? { ...change, note: { ...change.note, audience: defaultAudience() } }
+    ? { ...change, note: { ...change.note, audience: "personal" } }
     : change;
 
 export class NoteService {
@@ -148,7 +148,8 @@ export class NoteService {
 
   /** Moves a note. A card hides comments, so sharing a note that has one needs a confirmation. */
   setAudience(note: Note, audience: NoteAudience): void {
-    const move = (): void => void this.submit({ kind: "edit", id: note.id, fields: { audience } });
+    const { id, kind, body } = note;
+    const move = (): void => void this.submit({ kind: "edit", id, fields: { audience }, base: { kind, body } });
     if (audience === "personal" || !hasComment(note)) return move();
     this.#dependencies.announce("Not shared yet: the group would also get this note’s hidden comment.", {
       name: "Share anyway",

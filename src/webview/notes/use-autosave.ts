@@ -6,6 +6,8 @@ interface Field {
   /** Whether the field holds anything that has not been saved. */
   readonly hasDraft: boolean;
   readonly save: () => void;
+  /** Controls outside the root that belong to the field, so that using them does not save it. */
+  readonly controls?: RefObject<HTMLElement | null>;
 }
 
 /**
@@ -20,7 +22,8 @@ export function useAutosave(root: RefObject<HTMLElement | null>, field: Field): 
     const listeners = new AbortController();
     const listen = <Type extends keyof DocumentEventMap>(type: Type, act: (event: DocumentEventMap[Type]) => void) =>
       document.addEventListener(type, act, { capture: true, signal: listeners.signal });
-    const isInside = (target: unknown): boolean => target instanceof Node && root.current?.contains(target) === true;
+    const isInside = (target: unknown): boolean =>
+      target instanceof Node && [root, latest.current.controls].some((part) => part?.current?.contains(target));
     let isEntered = false;
     let isUsed = false;
     const leaveFor = (target: EventTarget | null): void => {

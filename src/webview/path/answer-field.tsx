@@ -3,6 +3,8 @@ import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
 import { useAutosave } from "../notes/use-autosave";
 import type { AnswerState } from "./use-answer";
+import { shadingIf } from "../../reading/markdown/shading-plugin";
+import { AudienceRow } from "../notes/note-audience";
 
 interface Props {
   readonly state: AnswerState;
@@ -13,13 +15,25 @@ interface Props {
 
 export function AnswerField({ state: { answer, track }, ...attributes }: Props): JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null);
-  useAutosave(field, { hasDraft: answer.isDraft, save: () => void track(answer.save()) });
+  const controls = useRef<HTMLDivElement>(null);
+  useAutosave(field, { controls, hasDraft: answer.isDraft, save: () => void track(answer.save()) });
   return (
-    <textarea
-      {...attributes}
-      ref={field}
-      value={answer.text}
-      onInput={({ currentTarget }) => void answer.edit(currentTarget.value)}
-    />
+    <>
+      <textarea
+        {...attributes}
+        {...shadingIf(answer.privacy === "tag")}
+        ref={field}
+        value={answer.text}
+        onInput={({ currentTarget }) => void answer.edit(currentTarget.value)}
+      />
+      <AudienceRow
+        row={controls}
+        audience={answer.audience}
+        cause={answer.privacy}
+        note={answer.note}
+        isAboutPaper={false}
+        choose={(audience) => void track(answer.setAudience(audience))}
+      />
+    </>
   );
 }

@@ -8,6 +8,9 @@ import { useStore } from "../platform/store";
 import { announce } from "../ui/status";
 import { DraftForm } from "./brief/draft-form";
 import type { PathHost } from "./step-props";
+import { makesNotePrivate } from "../../reading/publishing/privacy";
+import { AudienceRow } from "../notes/note-audience";
+import { defaultAudience } from "../notes/page-group";
 
 const writtenKinds = ["note", "question", "todo"] as const;
 
@@ -22,7 +25,7 @@ export function composeOnStep(drafts: DraftStore, kind: Note["kind"]): void {
   const key = draftKey(kind);
   if (drafts.get("question", key))
     document.querySelector<HTMLElement>(`.step-note > [data-kind="${kind}"] textarea`)?.focus();
-  else void drafts.put({ type: "question", key, text: "" });
+  else void drafts.put({ type: "question", key, text: "", audience: defaultAudience() });
 }
 
 /** Returns the field of the section that holds the selection, or else of the first section in view. */
@@ -43,8 +46,12 @@ export function StepNote({ host, session }: { readonly host: PathHost; readonly 
   const forms = writtenKinds.flatMap((kind) => {
     const draft = drafts.get("question", draftKey(kind));
     if (!draft) return [];
+    const { audience = "personal" } = draft;
     const save = async (body: string): Promise<void> => {
-      await notes.write({ kind: "add", note: { id: newNoteId(), kind, done: false, target: { session }, body } });
+      await notes.write({
+        kind: "add",
+        note: { id: newNoteId(), kind, done: false, target: { session }, body, audience },
+      });
       drafts.discard(draft);
       announce("Saved to your notes.");
     };
@@ -55,7 +62,15 @@ export function StepNote({ host, session }: { readonly host: PathHost; readonly 
           {...{ drafts, draft }}
           takesFocus={draft.text === ""}
           actions={[{ label: "Done", act: save }]}
-        />
+        >
+          <AudienceRow
+            audience={audience}
+            cause={makesNotePrivate(draft.text) ? "tag" : undefined}
+            note={undefined}
+            isAboutPaper={false}
+            choose={(chosen) => void drafts.put({ ...draft, audience: chosen })}
+          />
+        </DraftForm>
       </div>
     );
   });

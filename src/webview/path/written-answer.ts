@@ -5,8 +5,11 @@ import { answerIn, answerNoteBody, answerNoteOf } from "../../reading/path/answe
 import type { DraftStore } from "../../wire/drafts/draft-store";
 import type { Note } from "../../wire/note";
 import { KeyedQueue } from "../../wire/queue";
-import { newNoteId } from "../notes/note-drafts";
+import { audienceField, audienceOfDraft, newNoteId } from "../notes/note-drafts";
 import type { NoteService } from "../notes/note-service";
+import type { NoteAudience } from "../../reading/notes/note";
+import { makesNotePrivate, type PrivacyCause } from "../../reading/publishing/privacy";
+import { defaultAudience } from "../notes/page-group";
 
 export interface Question {
   readonly session: string;
@@ -26,6 +29,8 @@ export class WrittenAnswer {
   readonly #drafts: DraftStore;
   readonly #question: Question;
   #isTyped = false;
+  /** Outlasts the draft of an answer that is still empty. */
+  #chosenAudience: NoteAudience | undefined;
 
   constructor(notes: NoteService, drafts: DraftStore, question: Question) {
     this.#notes = notes;
@@ -45,11 +50,31 @@ export class WrittenAnswer {
     return this.#draft?.text ?? answerIn(this.note?.body ?? "", this.#question.ask);
   }
 
+  get audience(): NoteAudience {
+    const draft = this.#draft;
+    return draft
+      ? audienceOfDraft(draft, this.note)
+      : (this.note?.audience ?? this.#chosenAudience ?? defaultAudience());
+  }
+
+  /** What makes the text private, whatever its audience. */
+  get privacy(): PrivacyCause | undefined {
+    return makesNotePrivate(this.text) ? "tag" : this.note?.coveredBy;
+  }
+
+  /** An answer leaves the group's folder immediately, but enters it only when it is saved. */
+  async setAudience(audience: NoteAudience): Promise<void> {
+    this.#chosenAudience = audience;
+    void this.edit(this.text, audience);
+    if (audience === "personal" && this.note?.audience === "group") await this.save();
+  }
+
   /** Resolves to whether the draft was stored. */
-  edit(text: string): Promise<boolean> {
+  edit(text: string, audience = this.audience): Promise<boolean> {
     this.#isTyped = true;
     const base = this.#draft?.base ?? this.note?.body ?? "";
-    return this.#drafts.put({ type: "answer", key: this.#question.step, text, base });
+    const baseAudience = this.note?.audience;
+    return this.#drafts.put({ type: "answer", key: this.#question.step, text, base, audience, baseAudience });
   }
 
   /** A draft that was merely restored stays a draft, so that looking at a question changes no file. */
@@ -67,7 +92,7 @@ export class WrittenAnswer {
       // Only a summary has no question, and so can be left empty.
       if (note && body === "") await this.#notes.write({ kind: "delete", id: note.id, seenBody: sent.base });
       else if (note || sent.text.trim() !== "") await this.#write({ body }, sent.base);
-      this.#drafts.discardIfUnchanged(sent);
+      if (this.#draft?.audience === sent.audience) this.#drafts.discardIfUnchanged(sent);
       const draft = this.#draft;
       if (draft?.base === sent.base) void this.#drafts.put({ ...draft, base: body });
     });
@@ -91,12 +116,23 @@ export class WrittenAnswer {
     const { session, point, step: answers, ask } = this.#question;
     const { kind = "note", body = answerNoteBody(ask, "") } = fields;
     const { note } = this;
+    const audience = this.privacy ? "personal" : this.audience;
+    // Sharing waits for the text that it was chosen for.
+    const move = note && fields.body !== undefined && audienceField(audience, note);
     await this.#notes.write(
       note
-        ? { kind: "edit", id: note.id, fields: { ...fields, answers }, base: { kind: note.kind, body: base } }
+        ? { kind: "edit", id: note.id, fields: { ...fields, answers, ...move }, base: { kind: note.kind, body: base } }
         : {
             kind: "add",
-            note: { id: newNoteId(), kind, done: false, target: { session, ...(point && { point }) }, body, answers },
+            note: {
+              id: newNoteId(),
+              kind,
+              done: false,
+              target: { session, ...(point && { point }) },
+              body,
+              answers,
+              audience,
+            },
           },
     );
   }

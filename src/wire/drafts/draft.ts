@@ -17,7 +17,7 @@
 import * as z from "zod/mini";
 import { mergeNoteBodies } from "../../reading/notes/merge-bodies";
 import { minutesEntrySchema, newQuestionSchema, questionRouteSchema } from "../meeting";
-import { noteChangeSchema, noteDraftSchema } from "../note";
+import { draftAudience, noteChangeSchema, noteDraftSchema } from "../note";
 
 /** Identifies a draft among its page's drafts of the same type. */
 const key = z.string();
@@ -33,7 +33,7 @@ const draftSchema = z.discriminatedUnion("type", [
   /** A change that awaits confirmation. `editor` reopens if the change fails. */
   z.object({ type: z.literal("change"), key, change: noteChangeSchema, editor: z.optional(noteDraftSchema) }),
   /** Text typed on the guided path. `base` is the body of its note when typing began. */
-  z.object({ type: z.literal("answer"), key, text: z.string(), base: z.string() }),
+  z.object({ type: z.literal("answer"), key, text: z.string(), base: z.string(), ...draftAudience }),
   z.extend(minutesDraftSchema, { type: z.literal("minutes"), key }),
   /** A question that is being written. It is kept once `sent`, because a message may never have left. */
   z.object({
@@ -42,6 +42,8 @@ const draftSchema = z.discriminatedUnion("type", [
     text: z.string(),
     by: z.optional(z.string()),
     sent: z.optional(questionRouteSchema),
+    /** Set if the text is to become a note. */
+    audience: draftAudience.audience,
   }),
   /** A question from the floor of a meeting, until it has a file. */
   z.extend(newQuestionSchema, { type: z.literal("point"), key }),
@@ -87,5 +89,6 @@ export function mergeDrafts(older: Draft, newer: Draft): Draft | undefined {
   if (newer.type === "change" || newer.type === "point") return newer;
   const text = mergeNoteBodies("", older.text, newer.text, newer.type === "minutes" ? "\n" : "\n\n");
   // The newer draft's base still applies: the merged text only adds to that draft, so saving it deletes nothing more.
-  return { ...newer, text };
+  const isPersonal = "audience" in older && older.audience === "personal";
+  return { ...newer, text, ...(isPersonal && { audience: "personal" as const }) };
 }

@@ -5,6 +5,7 @@ import { home, uriOf } from "../../stand-in/window";
 import { findings } from "../findings";
 import { openSession, sessionFrom } from "../session-page";
 import { mark, words } from "./marked-words";
+import { openPart, openRow } from "../../e2e/path-bar";
 
 const session = sessionFrom(
   `---\nid: own\nnumber: 1\ntitle: Words\nwhen: soon\n---\n\n## Spelling\n\n${words.join(" ")}\n`,
@@ -61,4 +62,33 @@ test("a note is written for an audience, and moves to the other", async () => {
     await editor.settled();
     expect(holders()).toEqual([home]);
   });
+});
+
+test("an answer and a summary are not saved for the group on the way to their switch", async () => {
+  const fields =
+    "readings: [{ id: r, role: primary, kind: paper, title: Tides, authors: [] }]\ncheck: [{ ask: Why?, answer: Because. }]";
+  const { page, editor } = await openSession(
+    sessionFrom(`---\nid: own\nnumber: 1\ntitle: Words\nwhen: soon\n${fields}\n---\n`),
+    {
+      viewport: { width: 1008, height: 720 },
+      arrange: ({ library }) => library.noteFolders.setSharing(uriOf("/club"), { isShared: true, member: "ada" }),
+    },
+  );
+  await openPart(page, "Discussion");
+  await openRow(page, "question 1");
+  await page.locator(".writing-card > textarea").fill("A wild guess");
+  await page.getByRole("radio", { name: "Only me" }).check();
+  await openPart(page, "Notes");
+  const summary = page.getByRole("region", { name: "Summary" });
+  await summary.getByRole("textbox").fill("Unfinished");
+  await page.evaluate(() => dispatchEvent(new Event("blur")));
+  await summary.getByRole("textbox").fill("Sound.\n\nBut dull. #private");
+  expect(await summary.locator(".audience-notice").textContent()).toContain("leave all of this out");
+  await summary.getByRole("button", { name: "Done" }).click();
+  await editor.settled();
+  expect([await summary.locator(".note-lock").count(), await summary.locator("[data-private]").count()]).toEqual([
+    1, 1,
+  ]);
+  expect(editor.disk.requests.filter((request) => request.startsWith("write /club/notes"))).toEqual([]);
+  expect(Object.values(editor.disk.textsUnder(home)).join()).toMatch(/But dull[^]*A wild guess/);
 });

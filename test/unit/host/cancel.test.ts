@@ -153,6 +153,7 @@ const cases: Readonly<Record<CommandName | "openVersions", Case | readonly Case[
   importPapers: { ...writes, opens: ["/reader/library.bib", "/reader/pdfs"] },
   markRead: { ...silent, given: withNotes },
   markUnread: { ...silent, given: withNotes },
+  makePrivate: { ...silent, mayFail: /Select some text/ },
   moreCommands: silent,
   moveSeason: asks,
   newHighlight: asks,

@@ -105,6 +105,25 @@ describe("a paper's notes", () => {
     expect(await shown(pdf)).toEqual(["old: group"]);
   });
 
+  it.each(["boats", "ferries"])(
+    "include a summary and a section's note, which stay when the reading becomes %s",
+    async (id) => {
+      const { pdf, group, gathered, add, shown, where, setSession, services } = await start({ isShared: false });
+      await add(group, "cited");
+      for (const [body, answers] of [
+        ["gist", "summary"],
+        ["section", "read:mine/2"],
+      ] as const)
+        await gathered.change(pdf, { kind: "add", note: { ...noteSaying(body, `n-${body}`), answers } });
+      expect(["gist", "section"].flatMap(where)).toEqual([sessionsOwnFile, sessionsOwnFile]);
+      await setSession(
+        clubFiles[sessionFile].replace(boats, "Counting Ferries on a River").replace("id: boats", `id: ${id}`),
+      );
+      for (const body of ["new", "newer"]) await add((await services.library.session("spring/s1"))!, body);
+      expect(await shown(pdf)).toEqual(["cited: personal", "gist: personal", "section: personal"]);
+    },
+  );
+
   it("are listed by their file if nothing matches them", async () => {
     const { group, add, setSession, services, disk } = await start();
     await services.run("idsrg.removePaper", undefined);
@@ -192,6 +211,16 @@ describe("changing a note's audience", () => {
     expect(where("In short")).toEqual([sessionsOwnFile]);
     await edit(group, personal!.id, { audience: "group" });
     expect(where("In short")).toEqual([groupFile]);
+  });
+
+  it("is not undone if that would share text that was added since", async () => {
+    const { group, gathered, add, edit, where } = await start();
+    const withdrawal = { kind: "edit", id: "n-mild", fields: { audience: "personal" } } as const;
+    const undo = inverseChange(withdrawal, await add(group, "mild"));
+    await gathered.change(group, withdrawal);
+    await edit(group, "n-mild", { body: "mild, then frank" });
+    await expect(gathered.change(group, undo)).rejects.toThrow("its text has changed");
+    expect(where("frank")).toEqual([sessionsOwnFile]);
   });
 
   it("refuses to share a private note", async () => {
@@ -295,5 +324,33 @@ it("continues a half-written answer in any session on its paper", async () => {
   });
   expect(await gathered.drafts(group, drafts)).toMatchObject([
     { id: "a", draft: { key: "read:boats/2", text: "Half" } },
+  ]);
+});
+
+it("lists a draft whose session has gone, until it is discarded", async () => {
+  const { group, services, setSession } = await start({
+    user: ({ choices }) => choices.find((each) => each === "Discard Draft"),
+  });
+  const draft = { type: "note", key: "k", kind: "note", target: { session: "" }, text: "Half a thought" } as const;
+  await services.drafts.keep(group.uri, "boats", { id: "r", at: 0, replaces: [], draft });
+  expect(await visibleRows(services.notesTree)).toEqual([]);
+  await setSession(undefined);
+  expect(await visibleRows(services.notesTree)).toEqual(["Other notes", "  Half a thought"]);
+  await services.run("idsrg.openNote", { draft: "r" });
+  expect(await visibleRows(services.notesTree)).toEqual([]);
+});
+
+it("lists sessions in their season's order, whichever was annotated or opened last", async () => {
+  const { group, gathered, services, disk, settle } = await start();
+  const { library, notesTree } = services;
+  disk.put("/club/sessions/spring/2-oars.md", "---\nid: s2\nnumber: 2\ntitle: Oars\n---\n");
+  await library.refresh();
+  const second = (await library.session("spring/s2"))!;
+  for (const page of [group, second]) await gathered.change(page, { kind: "add", note: noteSaying("Mine") });
+  await settle();
+  notesTree.follow(second);
+  expect((await notesTree.getChildren()).map((node) => notesTree.getTreeItem(node))).toMatchObject([
+    { label: "1. Boats", description: "1 note" },
+    { label: "2. Oars", description: "1 note" },
   ]);
 });

@@ -2,6 +2,7 @@
 import * as vscode from "vscode";
 import type { StateStore } from "../../library/progress";
 import { Queue } from "../../../wire/queue";
+import { randomId } from "../../platform/random-id";
 
 interface Filled {
   readonly panel: vscode.WebviewPanel;
@@ -14,6 +15,12 @@ const queue = new Queue();
 
 /** Holds the user's own value of `zenMode.showTabs` while ours replaces it, or null if they have none. */
 const replacedTabsKey = "meeting.replacedTabs";
+
+/** Changes regularly while any window is leading a meeting. The editor may take seconds to tell the other windows. */
+const heartbeatKey = "meeting.heartbeat";
+const heartbeatMs = 2000;
+const silenceMs = 9000;
+let heartbeat: ReturnType<typeof setInterval> | undefined;
 
 /**
  * Runs commands and functions in order. Most of the commands are toggles, so two sequences must not interleave. Never
@@ -44,8 +51,22 @@ async function restoreTabs(profile: StateStore): Promise<void> {
   await profile.update(replacedTabsKey, undefined);
 }
 
-/** Undoes the change to the user's settings, if a crash or a reload has cut a meeting short. */
-export const restoreSettings = (profile: StateStore): Promise<void> => run(() => restoreTabs(profile));
+/** Undoes the change to the user's settings if a crash or a reload has cut a meeting short, but not during one. */
+export function restoreSettings(profile: StateStore): vscode.Disposable {
+  const lastBeat = profile.get(heartbeatKey);
+  const restoreIfSilent = (): void =>
+    void (!filled && profile.get(heartbeatKey) === lastBeat && run(() => restoreTabs(profile)));
+  const timer = profile.get(replacedTabsKey) === undefined ? undefined : setTimeout(restoreIfSilent, silenceMs);
+  return new vscode.Disposable(() => {
+    clearTimeout(timer);
+    endMeeting();
+  });
+}
+
+function endMeeting(): void {
+  filled = undefined;
+  clearInterval(heartbeat);
+}
 
 const isSet = (name: string): boolean => settings().get(name) === true;
 const hasSeveralGroups = (): boolean => vscode.window.tabGroups.all.length > 1;
@@ -53,6 +74,8 @@ const hasSeveralGroups = (): boolean => vscode.window.tabGroups.all.length > 1;
 export async function fillWindow(panel: vscode.WebviewPanel, profile: StateStore): Promise<void> {
   if (filled?.panel === panel || !panel.visible) return;
   filled = { panel, isMaximised: hasSeveralGroups() };
+  clearInterval(heartbeat);
+  heartbeat = setInterval(() => void run(async () => profile.update(heartbeatKey, randomId(8))), heartbeatMs);
   panel.reveal();
   await run(
     () => hideTabs(profile),
@@ -67,7 +90,7 @@ export async function fillWindow(panel: vscode.WebviewPanel, profile: StateStore
 export async function restoreWindow(panel: vscode.WebviewPanel, profile: StateStore): Promise<void> {
   if (filled?.panel !== panel) return;
   const { isMaximised } = filled;
-  filled = undefined;
+  endMeeting();
   await run(
     isMaximised && hasSeveralGroups() && "workbench.action.toggleMaximizeEditorGroup",
     "workbench.action.exitZenMode",

@@ -22,6 +22,7 @@ import { askKey, rendered, type StepProps } from "../step-props";
 import { TextAction } from "../text-action";
 import { AskForm, Receipt } from "./ask-form";
 import { DraftForm } from "./draft-form";
+import { AudienceMenu } from "../../notes/note-audience";
 
 interface Props extends StepProps<ReadyStep> {
   readonly item: BriefItem<Note>;
@@ -161,6 +162,9 @@ function Actions({ item: { note, prompt, passage, text }, place, group, host, up
           </TextAction>
         )}
         {prompt && prompt.part !== "read" && <TextAction onClick={edit}>Edit</TextAction>}
+        {note && prompt && prompt.part !== "read" && (
+          <AudienceMenu note={note} choose={(audience) => host.notes.setAudience(note, audience)} />
+        )}
         {note?.origin && <span>{`From ${note.origin}`}</span>}
       </p>
       {showsGuide && guideHtml && <p class="guide-quote" {...rendered(guideHtml)} />}

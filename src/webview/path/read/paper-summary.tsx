@@ -13,6 +13,8 @@ import { useStore } from "../../platform/store";
 import { Button } from "../../ui/button";
 import { announceFailure } from "../../ui/status";
 import { WrittenAnswer } from "../written-answer";
+import { shadingIf } from "../../../reading/markdown/shading-plugin";
+import { AudienceMenu, AudienceRow } from "../../notes/note-audience";
 
 interface Props {
   readonly service: PathHost["notes"];
@@ -51,8 +53,8 @@ export function PaperSummary({ service, drafts, view, session, noun, note, notes
   };
   useAutosave(root, { hasDraft: summary.isDraft, save: finish });
   useLayoutEffect(() => {
-    // A summary is long in the writing, and the reader may be on their way to its file.
-    const save = (): void => track(summary.saveIfTyped());
+    // A summary is long in the writing, and the reader may be on their way to its file. The group waits for Done.
+    const save = (): void => void (summary.audience === "personal" && track(summary.saveIfTyped()));
     addEventListener("blur", save);
     return () => {
       removeEventListener("blur", save);
@@ -96,6 +98,7 @@ export function PaperSummary({ service, drafts, view, session, noun, note, notes
             Open file
           </Button>
         )}
+        {!isEditing && <AudienceMenu note={note} choose={(audience) => service.setAudience(note, audience)} />}
       </header>
       {isEditing ? (
         <NoteField
@@ -110,9 +113,19 @@ export function PaperSummary({ service, drafts, view, session, noun, note, notes
           }}
         />
       ) : (
-        <div onDblClick={edit}>
+        <div onDblClick={edit} {...shadingIf(summary.privacy !== undefined)}>
           <NoteBody html={withoutListHeadings(note.html ?? "", notes)} />
         </div>
+      )}
+      {isEditing && (
+        <AudienceRow
+          audience={summary.audience}
+          cause={summary.privacy}
+          note={note}
+          isAboutPaper
+          isNeverPublished
+          choose={(audience) => track(summary.setAudience(audience))}
+        />
       )}
       {error !== undefined && (
         <p class="failure" role="alert">

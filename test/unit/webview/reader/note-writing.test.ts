@@ -31,6 +31,7 @@ it("previews formulas, but not prices, code or escapes", () =>
 it.each([
   ["## My take\n### Why", "### My take\n#### Why"],
   ["# A\n```sh\n# comment\n```\n###### B", "### A\n```sh\n# comment\n```\n###### B"],
+  ["- ```sh\n  # install\n  ```\n## B", "- ```sh\n  # install\n  ```\n### B"],
   ["#### Deep\n#tag", "#### Deep\n#tag"],
 ])("demotes the headings of %j", (typed, saved) => expect(withHeadingsDemoted(typed)).toBe(saved));
 

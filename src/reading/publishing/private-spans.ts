@@ -1,0 +1,110 @@
+// Traces what is withheld back to a file's source, so that its author can see where private text starts and stops.
+// Lines must end in "\n".
+import { type Block, readIntendedBlocks } from "../markdown/block-model";
+import { findFrontMatter } from "../markdown/front-matter";
+import { frontMatterIn } from "../notes/front-matter";
+import { type NoteFileContents, parseFiles, readNotes, summaryIn } from "../notes/notes";
+import { annotationsHeading, rawTextOf } from "../notes/notes-file";
+import type { Session } from "../session/session";
+import { findComments, lineOffsets, type Span } from "./comments";
+import { isPrivateNote } from "./privacy";
+import { privateFieldLines, privateReadingIds } from "./private-fields";
+import { isPrivateFile } from "./private-files";
+import { type AlsoWithheld, withheldSpans } from "./private-text";
+
+/** For a session, a question or a page. */
+export function privateSpans(source: string, also: AlsoWithheld = {}): readonly Span[] {
+  if (isPrivateFile(source)) return [{ from: 0, to: source.length }];
+  const { opening = "", yaml = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
+  const readings = privateReadingIds(yaml);
+  const offsets = lineOffsets(yaml.split("\n")).map((offset) => opening.length + offset);
+  return [
+    ...privateFieldLines(yaml, readings).map((line) => ({
+      from: offsets[line] ?? 0,
+      to: (offsets[line + 1] ?? 0) - 1,
+    })),
+    ...withheldSpans(source.slice(bodyOffset), { ...also, readings }).map(({ from, to }) => ({
+      from: bodyOffset + from,
+      to: bodyOffset + to,
+    })),
+  ];
+}
+
+/** In a notes file, a tag withholds the whole note or the whole summary. */
+export function privateSpansInNotes(texts: NoteFileContents, session: Session): readonly Span[] {
+  const { markdown, anchors } = texts;
+  const notes = [...readNotes(markdown, anchors, session).notes, summaryIn(texts, session, "summary")];
+  const privateIds = new Set(notes.flatMap((note) => (note && isPrivateNote(note) ? note.id : [])));
+  const bodyOffset = frontMatterIn(markdown).length;
+  let offset = 0;
+  const whole = parseFiles(texts, session).parts.flatMap((part) => {
+    const raw = rawTextOf(part);
+    const span = { from: Math.max(offset, bodyOffset), to: offset + raw.trimEnd().length };
+    offset += raw.length;
+    const owner = part.kind === "note" ? part.id : (part.owner ?? "summary");
+    return privateIds.has(owner) && span.from < span.to && raw.trim() !== annotationsHeading ? span : [];
+  });
+  return [...whole, ...findComments(markdown).filter((comment) => !isWithin(comment, whole))];
+}
+
+const isWithin = ({ from, to }: Span, spans: readonly Span[]): boolean =>
+  spans.some((span) => span.from <= from && to <= span.to);
+
+export interface Insertion {
+  readonly offset: number;
+  readonly text: string;
+}
+
+/**
+ * Returns the marks that withhold a selection: tags on its list items or table rows, or else a range around its blocks.
+ * Each is tried against `spansIn`. Undefined if neither withholds all of the selection.
+ */
+export function marksToWithhold(
+  source: string,
+  selection: Span,
+  spansIn: (source: string) => readonly Span[],
+): readonly Insertion[] | undefined {
+  const { bodyOffset = 0 } = findFrontMatter(source) ?? {};
+  const lines = source.slice(bodyOffset).split("\n");
+  const offsets = lineOffsets(lines).map((offset) => bodyOffset + offset);
+  const startOf = (line: number): number => offsets[line] ?? source.length;
+  const endOf = (line: number): number => startOf(line) + (lines[line]?.length ?? 0);
+  const selected = [...lines.keys()].filter(
+    (line) => lines[line]?.trim() && startOf(line) < selection.to && selection.from < endOf(line),
+  );
+  const blocks = blocksAround(readIntendedBlocks(lines.join("\n")), selected);
+  const [first] = blocks;
+  if (!first || selection.from < bodyOffset) return undefined;
+  const lastLine = lines.findLastIndex((line, at) => at < (blocks.at(-1)?.end ?? 0) && line.trim() !== "");
+  const range = [
+    { offset: startOf(first.start), text: "<!-- private -->\n\n" },
+    { offset: endOf(lastLine), text: "\n\n<!-- /private -->" },
+  ];
+  const tags = selected.map((line) => ({
+    offset: startOf(line) + (lines[line] ?? "").search(/[\s|]*$/),
+    text: " #private",
+  }));
+  const withholds = (marks: readonly Insertion[]): boolean => {
+    const marked = marks.reduceRight(
+      (text, mark) => text.slice(0, mark.offset) + mark.text + text.slice(mark.offset),
+      source,
+    );
+    const spans = spansIn(marked);
+    return [...source.slice(selection.from, selection.to).matchAll(/\S/g)].every(({ index }) => {
+      const offset = selection.from + index;
+      const from = marks.reduce((sum, mark) => sum + (mark.offset <= offset ? mark.text.length : 0), offset);
+      return isWithin({ from, to: from + 1 }, spans);
+    });
+  };
+  const isAmongItems = blocks.length === 1 && (first.kind === "list" || first.kind === "table");
+  return (isAmongItems ? [[], tags, range] : [[], range, tags]).find(withholds);
+}
+
+/** Returns the blocks that hold some lines, from inside a container if that holds them all. */
+function blocksAround(blocks: readonly Block[], lines: readonly number[]): readonly Block[] {
+  const holds = ({ start, end }: Block, line: number): boolean => start <= line && line < end;
+  const found = blocks.filter((block) => lines.some((line) => holds(block, line)));
+  const inner = found[0]?.kind === "container" ? found[0].children : [];
+  const isInside = inner.length > 0 && lines.every((line) => inner.some((block) => holds(block, line)));
+  return isInside ? blocksAround(inner, lines) : found;
+}

@@ -1,0 +1,74 @@
+// Private text is shown where it is typed, a selection can be made private, and the review says where it stops.
+import { expect, it } from "vitest";
+import { undatedSession } from "../../../../src/reading/papers/paper-session";
+import type { Span } from "../../../../src/reading/publishing/comments";
+import { withoutPrivateParts } from "../../../../src/reading/publishing/private-fields";
+import { marksToWithhold, privateSpans, privateSpansInNotes } from "../../../../src/reading/publishing/private-spans";
+import { titleWarnings } from "../../../../src/site/privacy-warnings";
+import { privateEnds } from "../../../../src/site/private-ends";
+
+const file = (body: string): string => `---\nid: s1\n---\n\nBefore.\n\n${body}\n\nAfter.\n`;
+const textsAt = (source: string, spans: readonly Span[]) => spans.map(({ from, to }) => source.slice(from, to));
+
+it("shades fields, blocks and comments", () => {
+  const source = file("One %%aside%% two.\n\nMine: #private\n\n- a\n- b").replace("id:", 'where: "Home #private"\nid:');
+  expect(textsAt(source, privateSpans(source))).toEqual([
+    'where: "Home #private"',
+    "%%aside%%",
+    "Mine: #private\n\n- a\n- b",
+  ]);
+});
+
+it("shades the whole of a tagged note or summary", () => {
+  const [summary, note] = ["# Notes\n\nGist.\n\nDull. #private\n\nMore.", "**Note** ^n-b\n\nOne. #private\n\nTwo."];
+  const markdown = `${summary}\n\n## Annotations\n\n**Note** ^n-a\n\nOpen.\n\n${note}\n`;
+  const spans = privateSpansInNotes({ markdown, anchors: "" }, undatedSession("p", 0, { title: "" }));
+  expect(textsAt(markdown, spans)).toEqual([summary, note]);
+});
+
+it.each([
+  "«SECRET\n\nSECRET.»",
+  "«SECRET is\n\n$$\nSECRET\n$$\n\nwhere SECRET.»",
+  "«| SECRET |\n|-|\n| SECRET |\n\nSECRET.»",
+  "| PLAIN |\n|-|\n| «SECRET» |\n| PLAIN |",
+  "- PLAIN\n- «SECRET\n- SECRET»\n- PLAIN",
+  "```\n«SECRET»\n```",
+  "::: point s1.a.1\nPLAIN?\n\n«SECRET.»\n:::",
+  "«SECRET <!-- a --> SECRET.»",
+  "«SECRET.\n\n<!-- private -->\nSECRET.\n<!-- /private -->\n\nSECRET.»",
+])("makes the selection in %j private, and nothing around it", (body) => {
+  const source = file(body).replace(/[«»]/g, "");
+  const marks = marksToWithhold(
+    source,
+    { from: file(body).indexOf("«"), to: file(body).indexOf("»") - 1 },
+    privateSpans,
+  )!;
+  const marked = marks.reduceRight(
+    (text, mark) => text.slice(0, mark.offset) + mark.text + text.slice(mark.offset),
+    source,
+  );
+  expect(withoutPrivateParts(marked).match(/SECRET|PLAIN|Before|After/g)).toEqual(source.match(/PLAIN|Before|After/g));
+});
+
+it("refuses a selection in the front matter", () =>
+  expect(marksToWithhold(file(""), { from: 4, to: 20 }, privateSpans)).toBeUndefined());
+
+it.each([
+  ["**Notes to self** #private\n\nFirst.\n\nSecond.", "lines 7 to 9. Published next: “Second.”"],
+  ["Thesis ideas #private\n\nA plan. %%Aside%%", "line 7. Published next: “A plan.”"],
+  ["#private The bound is\n\n$$\nx\n$$\n\nwhere x is small.", "lines 7 to 11. Published next: “where x is small.”"],
+  ["Q: Why? #private\n\nA: Because.", "line 7. Published next: “A: Because.”"],
+  ["Mine. #private\n\n## Minutes\n\nWithheld too.", "line 7. Nothing after it is published"],
+])("the review says where the private text of %j stops", (body, end) => {
+  const written = file(body);
+  const published = withoutPrivateParts(written, { minutes: true });
+  expect(privateEnds([{ source: "/sessions/club/1.md", written, published }], [])).toEqual([`club/1.md, ${end}`]);
+});
+
+it.each([
+  ["Mine. #privat", 1],
+  ["Mine. #Pirvate", 1],
+  ["Mine. # private", 1],
+  ["Mine. private#", 1],
+  ["On #privacy, `#privat` and the # private keys", 0],
+])("the review warns of %j %d times", (line, count) => expect(titleWarnings("1.md", line)).toHaveLength(count));

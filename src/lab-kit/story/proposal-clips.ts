@@ -1,4 +1,4 @@
-// The run that accompanies a proposal on the stage, divided at the point where the reader is asked for a verdict.
+// The run that accompanies a proposal, divided at the point where the reader is asked for a verdict.
 import type { ProposalResult } from "../check-results";
 import { explainViolation } from "../checks/explain-violation";
 import type { Lab, LabProposal } from "../lab";

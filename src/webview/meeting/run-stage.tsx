@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { Lab } from "../../lab-kit/lab";
 import { type CueRun, playCue } from "../../lab-kit/story/cue-run";
-import { setUpOf, clipOf } from "../../lab-kit/story/clip";
+import { type Clip, clipOf, setUpOf } from "../../lab-kit/story/clip";
 import { type Casts, type QuestionRun, sceneOfRun } from "../../reading/scenes/scene";
 import { useGuideLab } from "../player/guide-lab";
 import { ChartScene } from "../stage/chart-scene";
@@ -54,11 +54,14 @@ export function RunStage({ casts, warning, ...props }: StageProps): JSX.Element 
 }
 
 /** Plays a run that has no cue, such as the one behind a verdict. */
-export const PlayedStage = ({ played }: { readonly played: CueRun }): JSX.Element => (
-  <Frame>
-    <Run played={played} isRevealed />
-  </Frame>
-);
+export function PlayedStage({ clip }: { readonly clip: Clip }): JSX.Element {
+  const played = useMemo(() => ({ ...clip, problems: [] }), [clip]);
+  return (
+    <Frame>
+      <Run played={played} from={clip.from} isRevealed />
+    </Frame>
+  );
+}
 
 function CuedRun({ lab, run: { target, ...options }, isRevealed }: RunProps & { readonly lab: Lab }): JSX.Element {
   const { run, ...place } = target;
@@ -66,16 +69,21 @@ function CuedRun({ lab, run: { target, ...options }, isRevealed }: RunProps & { 
   return <Run {...{ played, isRevealed }} hidden={options.hide} />;
 }
 
-type PlayedProps = Readonly<{ played: CueRun; isRevealed: boolean; hidden?: readonly string[] | undefined }>;
+type PlayedProps = Readonly<{
+  played: CueRun;
+  from?: number;
+  isRevealed: boolean;
+  hidden?: readonly string[] | undefined;
+}>;
 
-function Run({ played, isRevealed, hidden = [] }: PlayedProps): JSX.Element {
+function Run({ played, from = 0, isRevealed, hidden = [] }: PlayedProps): JSX.Element {
   const setUp = useMemo(() => played.waitsAt ?? setUpOf(played, played.to), [played]);
   const clip = useMemo(
     () => (isRevealed ? clipOf(played, 0, played.to) : clipOf(played, 0, setUp, { hidden })),
     [played, isRevealed],
   );
   const [wasRevealed] = useState(isRevealed);
-  const [playback, status] = useClipPlayback(clip, isRevealed && wasRevealed ? 0 : setUp);
+  const [playback, status] = useClipPlayback(clip, isRevealed && wasRevealed ? from : setUp);
   const [turn, setTurn] = useState<Takeover>();
   useLayoutEffect(() => setTurn(undefined), [clip]);
   const takeTurn = (): void => {

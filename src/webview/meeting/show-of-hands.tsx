@@ -1,18 +1,14 @@
 // "Would this work?" on the shared screen: the group votes on a proposal, may try it, and then sees the answer.
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useMemo, useState } from "preact/hooks";
-import type { ProposalResult } from "../../lab-kit/check-results";
 import type { Lab, LabProposal } from "../../lab-kit/lab";
 import { verdictHeadings } from "../../lab-kit/proposal-result";
-import type { CueRun } from "../../lab-kit/story/cue-run";
+import { proposalClips } from "../../lab-kit/story/proposal-clips";
 import { useGuideLab } from "../player/guide-lab";
 import { guesses } from "../player/proposals/guesses";
-import { verdictRun } from "../player/proposals/proposal-runs";
 import { ProposalAnswer, ProposalTerms, quoted } from "../player/proposals/proposal-text";
 import { TrialPlayer } from "../player/proposals/trial-player";
 import { useVerdict } from "../player/proposals/use-verdict";
-import { recordingOf } from "../player/state/player-state";
-import { endingOf } from "../player/story/ending";
 import { Button } from "../ui/button";
 import { describeHands, isInMinutes, withShowOfHands } from "./hands-minutes";
 import { Heading } from "./heading";
@@ -48,13 +44,6 @@ export function ShowOfHands({ lab: id, seen, ...props }: HandsProps): JSX.Elemen
   );
 }
 
-function playVerdict(lab: Lab, proposal: LabProposal, result: ProposalResult): CueRun | undefined {
-  const state = verdictRun(lab, proposal, result);
-  if (!state) return undefined;
-  const { scenario, setup } = state;
-  return { lab, scenario, setup, run: recordingOf(state), from: 0, to: endingOf(state).until, problems: [] };
-}
-
 interface VoteProps extends Props {
   readonly lab: Lab;
   readonly proposal: LabProposal;
@@ -68,7 +57,7 @@ function Vote({ meeting, detour, lab, proposal, another }: VoteProps): JSX.Eleme
   const [isTrying, setTrying] = useState(false);
   const verdict = useVerdict(lab, isRevealed ? proposal : undefined);
   const { result } = verdict;
-  const played = useMemo(() => result && playVerdict(lab, proposal, result), [result?.run]);
+  const played = useMemo(() => result && proposalClips(lab, proposal, result)?.answered, [result?.run]);
   useEffect(() => {
     // Without a count, somebody is only looking through the meeting.
     if (!result || !hands.some((count) => count > 0)) return;
@@ -88,7 +77,7 @@ function Vote({ meeting, detour, lab, proposal, another }: VoteProps): JSX.Eleme
         {detour ?? (
           <>
             {played ? (
-              <PlayedStage played={played} />
+              <PlayedStage clip={played} />
             ) : isTrying || isRevealed ? (
               <div class="meeting-run">
                 <TrialPlayer {...{ lab, proposal }} />

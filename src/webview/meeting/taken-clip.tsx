@@ -4,7 +4,7 @@ import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { PlayerView } from "../player/player-view";
 import { Button } from "../ui/button";
 import type { Takeover } from "../player/clip/clip-picture";
-import { beginTakeover } from "../stage/clip-handover";
+import { beginTakeover } from "../player/clip/takeover";
 
 interface TakenProps {
   readonly takeover: Takeover;
@@ -25,7 +25,7 @@ export function TakenClip({ takeover, leave }: TakenProps): JSX.Element {
     <PlayerView {...{ state, setState }} isSealed fit="inline">
       <span ref={back}>
         <Button variant="link" onClick={goBack}>
-          Back to the run
+          Stop trying
         </Button>
       </span>
     </PlayerView>

@@ -6,7 +6,7 @@ import { Alert } from "../ui/alert";
 import { useLoaded } from "../ui/use-loaded";
 import { comparedRunOf } from "./compare/comparing";
 import type { VisibleRange } from "./space-time-window";
-import { showsDiagram, type StateProps } from "./state/player-state";
+import { showsDiagram, type StateProps, toolIn } from "./state/player-state";
 import type { ToolProps } from "./tools/tool-props";
 import { findTool } from "./tools/tools";
 import { Switch } from "./switch";
@@ -33,7 +33,7 @@ function WithInspectors({ children }: { readonly children: (views: Inspectors) =
 export function PictureArea({ children, ...props }: ViewProps & { readonly children: ComponentChildren }): JSX.Element {
   const { state } = props;
   const other = comparedRunOf(state);
-  const tool = findTool(state.lab, state.tab);
+  const tool = findTool(state.lab, toolIn(state) ?? "");
   if (other)
     return (
       <div class="card tool-sheet">

@@ -5,7 +5,7 @@ import { useEffect, useRef } from "preact/hooks";
 import { Button, IconButton } from "../ui/button";
 import { compareWithNearestRun } from "./compare/comparing";
 import { seek } from "./state/moves";
-import type { Notice, PlayerState, SetState, StateProps } from "./state/player-state";
+import { type Notice, type PlayerState, type SetState, type StateProps, runView } from "./state/player-state";
 import { cancelBackgroundWork, advanceBackgroundWork } from "./state/work";
 
 export const Toasts = (props: StateProps): JSX.Element => (
@@ -25,7 +25,7 @@ function NoticeBar({ notice, setState }: StateProps & { readonly notice: Notice 
         {step !== undefined && (
           <Button
             variant="link"
-            onClick={() => setState((prev) => ({ ...seek(prev, step), notice: prev.notice, tab: "" }))}
+            onClick={() => setState((prev) => ({ ...seek(prev, step), notice: prev.notice, view: runView }))}
           >
             {`Go to step ${step}`}
           </Button>

@@ -13,10 +13,14 @@ import { statedRules } from "../../../src/labs/descriptions";
 import { applyVocabulary, formatPhrase } from "../../../src/views/presenter";
 import { breakRuleRequest, showRuleCounterexample } from "../../../src/webview/player/search/searches";
 import { openFirstView } from "../../../src/webview/player/state/opening";
-import { type PlayerState, recordingOf, type TurnState } from "../../../src/webview/player/state/player-state";
+import {
+  type PlayerState,
+  recordingOf,
+  type TurnState,
+  plainStory,
+} from "../../../src/webview/player/state/player-state";
 import { presenterWithVocabulary } from "../../../src/webview/player/state/selectors";
 import { describePosition, headlineOf } from "../../../src/webview/player/story/headline";
-import { playUpTo } from "../../../src/webview/player/story/playback";
 import { yourTurn } from "../../../src/webview/player/turn/entering";
 import { hasMadeItFail, outcomeOf } from "../../../src/webview/player/turn/outcome";
 import { update } from "../../../src/webview/player/turn/state";
@@ -66,7 +70,7 @@ const located = ["raft", "paxos", "dynamo", "gfs", "spanner"].flatMap((id) =>
 
 it.each(testedRows(located))("leads to the failure of %s without %s, by hints and by “Show me”", (id, rule) => {
   const end = counterexample(id, rule);
-  const start = yourTurn(playUpTo({ ...end, cursor: 0 }, end.length));
+  const start = yourTurn({ ...end, cursor: 0 });
   expect([start.setup.off, start.playing, violationsUpTo(start.mode.turn)]).toEqual([end.setup.off, false, []]);
   const failure = formatPhrase(
     end.lab.presenter.violation(
@@ -165,7 +169,7 @@ it.each(["B2", "B3"])("never names a rule by its label beside Paxos Made Simple,
   const end = counterexample("paxos", rule);
   const presenter = presenterWithVocabulary(end.lab, "today");
   const captions = recordingOf(end).steps.map((_, at) =>
-    describePosition({ ...playUpTo(end, end.length), cursor: at + 1 }, presenter),
+    describePosition({ ...end, mode: plainStory, cursor: at + 1 }, presenter),
   );
   const titles = [...recordingOf(end).model.properties, ...end.lab.scenarios.filter(({ off }) => off.includes(rule))];
   const texts = [...captions, ...titles.map(({ title }) => applyVocabulary(title, presenter))];

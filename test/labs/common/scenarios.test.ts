@@ -54,7 +54,7 @@ function frameDefects({ state, headline, keyframe, motion }: FilmFrame): readonl
 
 function headlineDefects(start: PlayerState): readonly string[] {
   const { presenter } = start.lab;
-  const unasked = { ...withStory(start, { asking: false }), tab: "properties" };
+  const unasked = { ...withStory(start, { asking: false }), view: { kind: "tool", id: "properties" } as const };
   return Array.from({ length: Math.min(start.length, HEADLINE_STEPS) + 1 }).flatMap((_, cursor) => {
     const { kind, phrase, reason } = headlineOf({ ...unasked, cursor }, presenter);
     const words = formatPhrase(phrase, presenter);

@@ -162,7 +162,9 @@ test("notes, links and folds keep their places in the text", async () => {
     await page.keyboard.press("Escape");
   });
   await step("a note whose passage is gone can be attached to a suggested one", async () => {
+    await call("showNote", { id: "n-lost" });
     await page.locator("[data-note=n-lost]").getByRole("button", { name: "Attach to this passage" }).click();
+    await openPart(page, "Guide");
     await page.locator(".at-passage [data-note=n-lost]:not(:has(.note-lost))").waitFor();
   });
   for (const width of [480, 1000, 1500]) {

@@ -198,11 +198,17 @@ test("a rule's proposal takes the run's place, and the guess outlasts the player
   await lab.getByRole("heading", { name: /^Not quite: / }).waitFor();
   await lab.getByText(reason).waitFor();
   expect(await findings(lab.page(), "an answer")).toEqual([]);
+  await lab.getByRole("slider", { name: "Position in the run" }).press("Home");
+  await lab.locator(".proposal-clip .touch-areas rect").last().click();
+  await lab.locator(".player.turn").waitFor();
+  await lab.getByRole("button", { name: "Back to the answer" }).click();
+  await lab.getByRole("button", { name: "Step by step" }).click();
+  await lab.locator(".player.narrated .caption").waitFor();
   await go(lab, raft);
   await ask();
   await lab.getByRole("group", { name: "Your answer" }).waitFor();
   expect(await lab.getByText(text).count(), "the question that was answered before").toBe(0);
-  await lab.getByRole("button", { name: "Back to the run" }).click();
+  await lab.getByRole("button", { name: "Close the question" }).click();
   await transport(lab, "Next").waitFor();
 });
 

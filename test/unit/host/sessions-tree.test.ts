@@ -53,7 +53,12 @@ it("keeps each part's progress while the reader looks at the others", async () =
   goTo(second!.id);
   goTo("ready");
   await notes.addTo(entry, notes.destinationOf(entry), [{ ...noteSaying("Tea."), created: "", modified: "" }]);
-  expect(await parts()).toMatchObject({ 1: "Paper: at §2.1 · The part-time parliament", 3: "Notes: 1 written" });
+  expect(await parts()).toEqual([
+    "Guide: in progress",
+    "Paper: at §2 · The part-time parliament",
+    "Discussion: 9 points",
+    "Notes: 1 written",
+  ]);
 });
 
 it("offers to detach a PDF only while one is attached", async () => {

@@ -6,7 +6,14 @@ import type { Run } from "../../pane/state";
 import { withBrokenRule } from "../../path/brief/broken-rules";
 import { rulesInPlay } from "../../player/rules-in-play";
 import { runForLink } from "../../player/share/share";
-import { isTurn, plainStory, type PlayerState, type StateProps, withProposal } from "../../player/state/player-state";
+import {
+  isTurn,
+  plainStory,
+  type PlayerState,
+  type StateProps,
+  withProposal,
+  backAtRun,
+} from "../../player/state/player-state";
 import { presenterWithVocabulary } from "../../player/state/selectors";
 import { headlineOf } from "../../player/story/headline";
 import { isCounterexample, isOwnTurn, yourTurn } from "../../player/turn/entering";
@@ -52,7 +59,7 @@ function asRequested(state: PlayerState, run: Run): PlayerState {
 
 function withRuleSwitched(state: PlayerState, id: string): PlayerState {
   const { off } = state.setup;
-  const turn = yourTurn({ ...state, proposal: undefined, isInventing: false });
+  const turn = yourTurn(backAtRun(state));
   return update(turn, { kind: "replay", off: off.includes(id) ? off.filter((each) => each !== id) : [...off, id] });
 }
 

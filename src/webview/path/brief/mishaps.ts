@@ -3,6 +3,7 @@ import { useEffect, useState } from "preact/hooks";
 import { withFullStop } from "../../../base/text";
 import type { Lab, LabProposal, ProtocolRule } from "../../../lab-kit/lab";
 import type { Pair } from "../../../lab-kit/story/pair";
+import { proposalClips } from "../../../lab-kit/story/proposal-clips";
 import type { Path } from "../../../reading/path/path";
 import type { PathProgress } from "../../../reading/path/progress";
 import type { Casts, Scene } from "../../../reading/scenes/scene";
@@ -13,9 +14,8 @@ import type { LabTarget } from "../../../wire/run";
 import { loadGuideLab } from "../../player/guide-lab";
 import type { SeenFailure } from "../../stage/showing";
 import { type Guess, guesses } from "../../player/proposals/guesses";
-import { verdictRun } from "../../player/proposals/proposal-runs";
 import { runForLink } from "../../player/share/share";
-import { openTarget } from "../../player/state/opening";
+import { openTarget, stateInClip } from "../../player/state/opening";
 import { withStory } from "../../player/state/player-state";
 import { presenterWithVocabulary } from "../../player/state/selectors";
 import { headlineOf } from "../../player/story/headline";
@@ -147,14 +147,14 @@ const inWords = (guess: Guess): string => guesses.find(({ verdict }) => verdict 
 
 function wrongVerdict(lab: Lab, proposal: LabProposal, guess: Guess): WrongGuess {
   const { id, section, text, verdict, reason, result } = proposal;
-  const run = result && verdictRun(lab, proposal, result);
+  const clip = result && proposalClips(lab, proposal, result)?.answered;
   return {
     key: proposalKey({ lab: lab.id, id }),
     place: section,
     asked: text,
     said: `I said ${inWords(guess)}, but ${inWords(verdict)}${verdict === "works" ? " in every run that was searched" : ""}.`,
     why: reason,
-    run: run ? runForLink(run) : { lab: lab.id, off: [id] },
+    run: clip ? runForLink(stateInClip(clip, 0)) : { lab: lab.id, off: [id] },
     proposal: id,
   };
 }

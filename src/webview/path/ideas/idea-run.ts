@@ -21,7 +21,7 @@ export interface IdeaRun {
 export function openIdeaRun(lab: Lab, clip: Pick<IdeaClip, "until"> & { readonly target: LabTarget }): IdeaRun {
   const run = openRun(lab, clip.target);
   const keyStep = momentIndices(run).get(clip.until ?? "");
-  const { until: end } = endingOf(run);
+  const end = endingOf(run);
   const until = keyStep !== undefined && keyStep >= run.cursor && keyStep + 1 < end ? keyStep + 1 : undefined;
   return { run, until, end: until ?? end };
 }

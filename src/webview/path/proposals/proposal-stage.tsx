@@ -3,11 +3,10 @@ import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import type { ProposalResult } from "../../../lab-kit/check-results";
 import type { Lab, LabProposal } from "../../../lab-kit/lab";
-import { type Clip, clipOf, lineOf, violationLine } from "../../../lab-kit/story/clip";
+import { type Clip, lineOf, violationLine } from "../../../lab-kit/story/clip";
 import { beatLeadingTo } from "../../../lab-kit/story/story";
-import { proposalClips } from "../../../lab-kit/story/proposal-clips";
+import { proposalClip } from "../../player/proposals/proposal-runs";
 import { TrialPlayer } from "../../player/proposals/trial-player";
-import { turnWithout } from "../../player/turn/entering";
 import { hasReached, useClipPlayback } from "../../player/clip/clip-playback";
 import { ClipPicture } from "../../player/clip/clip-picture";
 import { ClipView } from "../../stage/clip-view";
@@ -31,13 +30,7 @@ export function ProposalRun({
   proposal,
   result,
 }: Subject & { readonly result: ProposalResult | undefined }): JSX.Element {
-  const clip = useMemo(() => {
-    const known = result ?? proposal.result;
-    const clips = known && proposalClips(lab, proposal, known);
-    if (clips) return result ? clips.answered : clips.asked;
-    const opening = turnWithout(lab, [proposal.id]);
-    return clipOf(opening, opening.cursor, opening.cursor);
-  }, []);
+  const clip = useMemo(() => proposalClip(lab, proposal, result), []);
   const [playback, status] = useClipPlayback(clip);
   if (!result || clip.from === clip.to)
     return (

@@ -80,7 +80,7 @@ function OurView({
   const { id, run, by, isPrivate = false } = question;
   const next = pointsOf(path)[number];
   useForward(props.setForward, next && { label: "Next point", scrolls: true, act: () => select(next.id) });
-  const { html, invitation } = useMemo(() => answerTo(question), [question]);
+  const { html, invitation, tryHtml } = useMemo(() => answerTo(question), [question]);
   const sources = useMemo(() => sourcesOf(question), [question]);
   const isAsking = run?.waits === true && reveal !== undefined;
   const scene = useMemo(() => {
@@ -115,6 +115,7 @@ function OurView({
       pane={host.pane}
       passage={{ id, name: `point ${number}`, title }}
       heading={title}
+      action={!isAsking && <span {...rendered(tryHtml)} />}
       words={<div aria-live="polite">{words}</div>}
     >
       {scene ? (

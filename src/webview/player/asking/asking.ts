@@ -4,7 +4,7 @@ import type { NodeId } from "../../../kernel/protocol";
 import type { Recording } from "../../../kernel/recording";
 import type { Prediction } from "../../../lab-kit/lab";
 import { firstMatchingSteps } from "../../../lab-kit/story/step-search";
-import { type PlayerState, excerptIn, storyIn, withStory } from "../state/player-state";
+import { type PlayerState, storyIn, withStory } from "../state/player-state";
 import { scriptedSteps } from "../state/scripted";
 
 type AnyPrediction = Prediction<unknown, unknown, unknown>;
@@ -38,7 +38,7 @@ function nextQuestion(state: PlayerState, recording: Recording): PredictionQuest
 
 /** Returns the number of steps that can be shown without revealing an answer. */
 export const revealableSteps = (state: PlayerState, recording: Recording): number =>
-  Math.min(nextQuestion(state, recording)?.event ?? Infinity, excerptIn(state)?.end ?? Infinity, recording.length);
+  Math.min(nextQuestion(state, recording)?.event ?? Infinity, recording.length);
 
 /** Returns the unanswered question about the step that follows the cursor. */
 export function questionAt(state: PlayerState, recording: Recording): PredictionQuestion | undefined {

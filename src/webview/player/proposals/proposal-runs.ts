@@ -1,16 +1,18 @@
 // The runs that accompany a proposal. None of those before the guess shows a failure.
 import type { ProposalResult } from "../../../lab-kit/check-results";
 import type { Lab, LabProposal } from "../../../lab-kit/lab";
-import { proposalScenario } from "../../../lab-kit/proposal-result";
+import { proposalClips } from "../../../lab-kit/story/proposal-clips";
 import { type Clip, clipOf } from "../../../lab-kit/story/clip";
-import { openAtStart, openTurn } from "../state/opening";
+import { openTurn } from "../state/opening";
 import type { PlayerState } from "../state/player-state";
-import { prepared } from "../state/work";
 import { turnWithout } from "../turn/entering";
 
-/** The unchanged protocol, standing still. */
-export function stillClip(lab: Lab): Clip {
-  const turn = turnWithout(lab, []);
+/** `result` is undefined until the reader has guessed. Without a run, the changed protocol stands still. */
+export function proposalClip(lab: Lab, proposal: LabProposal, result: ProposalResult | undefined): Clip {
+  const known = result ?? proposal.result;
+  const clips = known && proposalClips(lab, proposal, known);
+  if (clips) return result ? clips.answered : clips.asked;
+  const turn = turnWithout(lab, [proposal.id]);
   return clipOf(turn, turn.cursor, turn.cursor, { hidden: [] });
 }
 
@@ -19,9 +21,3 @@ export const trialRun = (lab: Lab, { id }: LabProposal): PlayerState => ({
   ...openTurn(turnWithout(lab, [id])),
   playing: false,
 });
-
-/** The run that backs a verdict, at its start: the failure, or a stored run in which the change is seen to work. */
-export function verdictRun(lab: Lab, proposal: LabProposal, result: ProposalResult): PlayerState | undefined {
-  const scenario = proposalScenario(proposal, result);
-  return scenario && prepared(openAtStart(lab, scenario, {}));
-}

@@ -1,18 +1,15 @@
 // "Would this work?" as a job of the player: the question, an optional trial, and the answer.
 import type { ComponentChildren, JSX } from "preact";
 import { useCallback, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import type { ProposalResult } from "../../../lab-kit/check-results";
-import type { Lab, LabProposal } from "../../../lab-kit/lab";
 import type { Clip } from "../../../lab-kit/story/clip";
 import { Button } from "../../ui/button";
-import { ClipPicture } from "../clip/clip-picture";
-import { useClipPlayback } from "../clip/clip-playback";
+import type { Takeover } from "../clip/clip-picture";
+import { beginTakeover } from "../clip/takeover";
+import { play } from "../state/animation";
 import { stateInClip } from "../state/opening";
-import { type PlayerState, type SetState, withProposal } from "../state/player-state";
-import { presenterWithVocabulary } from "../state/selectors";
-import { leadIn, playUpTo } from "../story/playback";
+import { type PlayerState, type SetState, withProposal, proposalIn } from "../state/player-state";
 import { guesses, type GuessStore, nextProposal } from "./guesses";
-import { stillClip, trialRun, verdictRun } from "./proposal-runs";
+import { proposalClip, trialRun } from "./proposal-runs";
 import { ProposalAnswer, ProposalTerms } from "./proposal-text";
 import { useVerdict } from "./use-verdict";
 
@@ -20,63 +17,41 @@ import { useVerdict } from "./use-verdict";
 export interface ProposalJob {
   readonly state: PlayerState;
   readonly setState: SetState;
-  /** Replaces the caption. Undefined while the reader tries the change or studies its failure. */
+  /** The question or its answer, below the clip. Undefined while `state` is on screen, as the reader's trial. */
   readonly words: JSX.Element | undefined;
-  /** Replaces the picture and the transport, if there is no run to play. */
-  readonly picture: JSX.Element | undefined;
+  readonly clip: Clip;
+  /** Undefined before the guess, when the clip waits just short of its answer. */
+  readonly takeOver?: (takeover: Takeover) => void;
+  /** Replaces the clip, if the answer has no run. */
+  readonly terms?: JSX.Element | undefined;
   readonly buttons: JSX.Element;
 }
 
-/** Returns undefined if there is no run to play. */
-function runFor(lab: Lab, proposal: LabProposal, result: ProposalResult | undefined, isTrying: boolean) {
-  const run = result && verdictRun(lab, proposal, result);
-  if (run) return playUpTo({ ...run, cursor: isTrying ? 0 : leadIn(run) }, run.length);
-  return isTrying ? trialRun(lab, proposal) : undefined;
-}
-
-/** Holds a state that starts afresh whenever `opening` changes. */
-function useRun(opening: PlayerState | undefined): readonly [PlayerState | undefined, SetState] {
-  const [changed, setChanged] = useState<{ readonly from: PlayerState; readonly state: PlayerState }>();
-  const latest = useRef(opening);
-  latest.current = opening;
-  const setState = useCallback<SetState>((change) => {
-    const from = latest.current;
-    if (from) setChanged((prev) => ({ from, state: change(prev?.from === from ? prev.state : from) }));
-  }, []);
-  return [changed && changed.from === opening ? changed.state : opening, setState];
-}
-
 /** `open` goes to another proposal. It is undefined if the page chooses them. */
-export function useProposal(
-  { lab, proposal, vocabulary }: PlayerState,
-  store: GuessStore,
-  open: SetState | undefined,
-): ProposalJob | undefined {
+export function useProposal(own: PlayerState, store: GuessStore, open: SetState | undefined): ProposalJob | undefined {
+  const { lab, vocabulary } = own;
+  const proposal = proposalIn(own);
   const guess = proposal && store.get({ lab: lab.id, id: proposal.id });
   const verdict = useVerdict(lab, guess && proposal);
   const { result } = verdict;
-  const [tried, setTried] = useState<LabProposal>();
-  useLayoutEffect(() => setTried(undefined), [proposal]);
-  const isTrying = tried === proposal;
-  const run = useMemo(() => proposal && runFor(lab, proposal, result, isTrying), [proposal, result, isTrying]);
-  const still = useMemo(() => (proposal && !run ? stillClip(lab) : undefined), [proposal, run]);
-  const [state, setState] = useRun(
-    useMemo(() => {
-      const opening = still ? stateInClip(still, still.to) : run;
-      return opening && { ...opening, vocabulary };
-    }, [still, run]),
-  );
-  if (!proposal || !state) return undefined;
-  const job = { state, setState, picture: still && <Still clip={still} vocabulary={vocabulary} /> };
-  if (isTrying) {
+  const clip = useMemo(() => proposal && proposalClip(lab, proposal, result), [proposal, result]);
+  const resting = useMemo(() => clip && { ...stateInClip(clip, 0), lab, vocabulary }, [clip, vocabulary]);
+  const [trial, setTrial] = useState<PlayerState>();
+  const setState = useCallback<SetState>((change) => setTrial((prev) => prev && change(prev)), []);
+  useLayoutEffect(() => setTrial(undefined), [proposal]);
+  if (!proposal || !clip || !resting) return undefined;
+  const job = { state: trial ?? resting, setState, clip };
+  if (trial) {
     const back = (
-      <Button onClick={() => setTried(undefined)}>{guess ? "Back to the answer" : "Back to the question"}</Button>
+      <Button onClick={() => setTrial(undefined)}>{guess ? "Back to the answer" : "Back to the question"}</Button>
     );
     return { ...job, words: undefined, buttons: back };
   }
+  const hasRun = clip.from < clip.to;
+  const begin = (state: PlayerState): void => setTrial({ ...state, vocabulary });
   const tryIt = (
-    <Button variant="quiet" onClick={() => setTried(proposal)}>
-      {!guess ? "Try it first" : run ? "Step by step" : "Try it"}
+    <Button variant="quiet" onClick={() => begin(hasRun ? play(resting, clip.to) : trialRun(lab, proposal))}>
+      {!guess ? "Try it first" : hasRun ? "Step by step" : "Try it"}
     </Button>
   );
   if (!guess) {
@@ -105,14 +80,9 @@ export function useProposal(
       <ProposalAnswer {...verdict} {...{ lab, proposal, guess }} />
     </Words>
   );
-  const picture = result && !run ? <ProposalTerms proposal={proposal} /> : job.picture;
-  return { ...job, words, picture, buttons: <>{[tryIt, another]}</> };
-}
-
-function Still({ clip, vocabulary }: Pick<PlayerState, "vocabulary"> & { readonly clip: Clip }): JSX.Element {
-  const [playback] = useClipPlayback(clip);
-  const presenter = useMemo(() => presenterWithVocabulary(clip.lab, vocabulary), [clip, vocabulary]);
-  return <ClipPicture {...{ playback, presenter }} />;
+  const terms = result && !hasRun ? <ProposalTerms proposal={proposal} /> : undefined;
+  const takeOver = (takeover: Takeover): void => begin(beginTakeover(takeover));
+  return { ...job, words, terms, takeOver, buttons: <>{[tryIt, another]}</> };
 }
 
 /** Takes the focus, so that it is read out, unless the reader has moved on to something outside the player. */

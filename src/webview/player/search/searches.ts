@@ -21,7 +21,15 @@ import type { Lab, ProtocolRule } from "../../../lab-kit/lab";
 import { setupFor } from "../../../lab-kit/settings";
 import { ruleName } from "../../../views/presenter";
 import { replayWithRulesOn } from "../compare/comparing";
-import { undoSnapshot, type PlayerState, recordingOf, plainStory, storyIn, withStory } from "../state/player-state";
+import {
+  undoSnapshot,
+  type PlayerState,
+  recordingOf,
+  plainStory,
+  storyIn,
+  withStory,
+  runView,
+} from "../state/player-state";
 import { presenterWithVocabulary } from "../state/selectors";
 
 /** The limits of a search in the panel: about a minute, and an amount of memory that an editor can spare. */
@@ -166,7 +174,7 @@ export function showSearchPath(
     cursor: run.length,
     told: undefined,
     notice: undefined,
-    tab: "",
+    view: runView,
     side: undefined,
     mode: { ...plainStory, found: { text, undo: before, isDeadEnd } },
     replaced: setup.off.length === 0 ? before : replayWithRulesOn(state, setup, run),

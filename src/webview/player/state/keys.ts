@@ -8,7 +8,7 @@ import { play } from "./animation";
 import { prefersReducedMotion } from "../../platform/reduced-motion";
 import { toggleSelection } from "./gestures";
 import { goToPreviousMoment, seek } from "./moves";
-import { hidesPicture, isTurn, type PlayerState } from "./player-state";
+import { hidesPicture, isTurn, type PlayerState, runView } from "./player-state";
 import { type TurnEvent, update } from "../turn/state";
 import type { Turn } from "../../../lab-kit/play/turn";
 
@@ -99,16 +99,14 @@ function turnEventFor({ journal, cursor, from, length }: Turn, command: PlayerCo
 export const goTo = (state: PlayerState, cursor: number): PlayerState =>
   isTurn(state) ? update(state, { kind: "go to", cursor }) : pause(seek(state, cursor));
 
-export const canDismiss = ({ side, selected, compared, tab }: PlayerState): boolean =>
-  Boolean(side ?? selected ?? compared) || tab !== "";
+export const canDismiss = ({ side, selected, compared, view }: PlayerState): boolean =>
+  Boolean(side ?? selected ?? compared) || view.kind === "tool";
 
 export function applyCommand(state: PlayerState, command: PlayerCommand): PlayerState {
   const event = isTurn(state) && turnEventFor(state.mode.turn, command);
   if (event && isTurn(state)) return update(state, event);
-  const { mode } = state;
   switch (command) {
     case "toggle":
-      if (mode.kind === "excerpt" && state.cursor === mode.end) return play(seek(state, mode.start));
       // Pausing lets the current animation finish, so the diagram never stops between two states.
       return state.playing ? pause(state) : play(state);
     case "step":
@@ -127,10 +125,10 @@ export function applyCommand(state: PlayerState, command: PlayerCommand): Player
       return state.cursor === 0 ? state : toggleSelection(state, { kind: "event", event: state.cursor - 1 });
     case "dismiss":
       if (state.side && !hidesPicture(state)) return { ...state, side: undefined };
-      if (state.selected && (state.compared || state.tab === "")) return { ...state, selected: undefined };
-      return state.compared ? endComparison(state) : { ...state, tab: "" };
+      if (state.selected && (state.compared || state.view.kind === "run")) return { ...state, selected: undefined };
+      return state.compared ? endComparison(state) : { ...state, view: runView };
     case "compare":
-      return mode.kind === "excerpt" ? state : toggleComparison(state);
+      return toggleComparison(state);
     case "swap":
       return swapComparedRuns(state);
   }

@@ -3,7 +3,7 @@ import { chooseBySeed } from "../../../kernel/step-choosers";
 import type { NetStep, Recording } from "../../../kernel/recording";
 import { revealableSteps, questionAt } from "../asking/asking";
 import { momentIndices } from "./moments";
-import { type PlayerState, recordingOf, STEPS_MAX, withTurn, isTurn, excerptIn, pastPoster } from "./player-state";
+import { type PlayerState, recordingOf, STEPS_MAX, withTurn, isTurn, pastPoster } from "./player-state";
 import { rewind } from "../../../lab-kit/play/turn";
 
 export function seek(state: PlayerState, cursor: number): PlayerState {
@@ -66,7 +66,6 @@ function ensureNextStep(state: PlayerState): boolean {
 }
 
 export function stepForward(state: PlayerState): PlayerState {
-  if (state.cursor >= (excerptIn(state)?.end ?? Infinity)) return { ...state, playing: false };
   if (!ensureNextStep(state)) {
     const act = state.lab.presenter.alone
       ? "Choose the next event."

@@ -33,6 +33,9 @@ import {
   storyIn,
   withStory,
   type TurnState,
+  backAtRun,
+  isInventing,
+  runView,
 } from "./player-state";
 import { findTool } from "../tools/tools";
 import { enterTurn, isOwnTurn, resumeTurn, yourTurn } from "../turn/entering";
@@ -103,8 +106,8 @@ export function openAtStart(lab: Lab, scenario: Scenario, overrides: SetupOverri
 export const openRun = (lab: Lab, target: LabTarget): PlayerState => prepared(openTarget(lab, target));
 
 /** Returns the player's state at a position in a clip, from which to make a link or begin a turn. */
-export function stateInClip({ lab, scenario, setup, run, from, to }: Clip, cursor: number): PlayerState {
-  return { ...atStart(lab, scenario, setup, run, undefined), mode: { kind: "excerpt", start: from, end: to }, cursor };
+export function stateInClip({ lab, scenario, setup, run }: Clip, cursor: number): PlayerState {
+  return { ...atStart(lab, scenario, setup, run, undefined), mode: plainStory, cursor };
 }
 
 /** Opens a player on a turn. */
@@ -131,7 +134,7 @@ const atStart = (
   length: recording.length,
   selected: undefined,
   playing: false,
-  tab: "",
+  view: runView,
   vocabulary: undefined,
   layers: scenario.layers ?? [],
   axis: "physical",
@@ -155,14 +158,15 @@ const hasCustomRun = ({ parameters, off, seed, defaults, steps, check, turn }: L
 /** Follows a link in an open player. Replacing the run can be undone. */
 export function followLink(before: PlayerState, target: LabTarget): PlayerState {
   if (namesInvention(target)) return openInvention(before);
-  const state = before.isInventing && !namesOnlyLab(target) ? { ...before, isInventing: false } : before;
+  if (isInventing(before) && namesOnlyLab(target)) return before;
+  const state = backAtRun(before);
   const { tab, lab: _, ...runTarget } = target;
   // A link that names only a tab leaves the run unchanged, and one that names nothing does not interrupt a turn.
   const namesRun = Object.values(runTarget).some((part) => part !== undefined);
   if (!namesRun && (tab !== undefined || isTurn(state))) return openTab(state, tab);
   const same = target.scenario === undefined || target.scenario === state.scenario.id;
   if (same && !hasCustomRun(target) && startsWithScenarioRun(state))
-    return goToTarget(rewindForScenario(atRoot({ ...state, tab: "" }), target), target);
+    return goToTarget(rewindForScenario(atRoot({ ...state, view: runView }), target), target);
   const next = openTarget(
     state.lab,
     target.scenario === undefined ? { ...target, scenario: state.scenario.id } : target,
@@ -174,7 +178,7 @@ export function followLink(before: PlayerState, target: LabTarget): PlayerState 
   const isModified = hasUserMoves(state) || (!isTurn(state) && !startsWithScenarioRun(state));
   const notice =
     isModified || hasCustomRun(target) || next.notice ? { ...next.notice, text, undo: undoSnapshot(state) } : undefined;
-  return { ...withViewOf(state, next), tab: next.tab, notice, replaced: undoSnapshot(state) };
+  return { ...withViewOf(state, next), view: next.view, notice, replaced: undoSnapshot(state) };
 }
 
 /** Applies the current view settings to another run, except that the scenario's own layers take precedence. */
@@ -224,9 +228,10 @@ function goToTarget(run: PlayerState, target: LabTarget): PlayerState {
 /** Opens the view that a link or a saved state names. “rules” and “events” name views that are not tabs. */
 export function openTab(state: PlayerState, tab: string | undefined): PlayerState {
   if (tab === undefined) return state;
-  if (tab === "rules") return { ...yourTurn(state), tab: "", side: "rules", compared: undefined };
-  if (tab === "events") return { ...state, tab: "", picture: "history" };
-  return { ...state, tab: findTool(state.lab, tab)?.id ?? "", compared: undefined };
+  if (tab === "rules") return { ...yourTurn(state), view: runView, side: "rules", compared: undefined };
+  if (tab === "events") return { ...state, view: runView, picture: "history" };
+  const tool = findTool(state.lab, tab);
+  return { ...state, view: tool ? { kind: "tool", id: tool.id } : runView, compared: undefined };
 }
 
 const hasUserMoves = (state: PlayerState): boolean => state.branches.length > 1 || isOwnTurn(state);

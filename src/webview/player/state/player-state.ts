@@ -87,15 +87,6 @@ interface StoryMode {
   readonly found?: FoundRun | undefined;
 }
 
-/** A story between two limits, without a title screen, questions or a verdict. The page around the player has those. */
-interface ExcerptMode {
-  readonly kind: "excerpt";
-  /** The state from which Replay starts. */
-  readonly start: number;
-  /** The last state that the user may reach. */
-  readonly end: number;
-}
-
 /** “Your turn”: the system runs by itself and responds to the user. */
 interface TurnMode {
   readonly kind: "turn";
@@ -112,7 +103,14 @@ interface TurnMode {
 /** What the panel beside or under the picture can show. */
 export type Side = "rules" | "journal" | "settings";
 
-type Mode = StoryMode | ExcerptMode | TurnMode;
+type Mode = StoryMode | TurnMode;
+
+/** What the player shows. A tool replaces the run's picture, and the run waits behind the last two. */
+type View =
+  | { readonly kind: "run" }
+  | { readonly kind: "tool"; readonly id: string }
+  | { readonly kind: "proposal"; readonly proposal: LabProposal }
+  | { readonly kind: "invention" };
 
 export interface PlayerState {
   readonly lab: Lab;
@@ -134,14 +132,9 @@ export interface PlayerState {
   readonly playing: boolean;
   /** The state at which playback pauses, after a press of Next. */
   readonly until?: number | undefined;
-  /** The id of the open tool; empty if there is none. */
-  readonly tab: string;
+  readonly view: View;
   /** What the user has opened in the side panel. */
   readonly side?: Side | undefined;
-  /** The proposal that the user is judging. It takes the run's place on screen, and the run waits. */
-  readonly proposal?: LabProposal | undefined;
-  /** Set while “Invent it” takes the run's place on screen. The run waits. */
-  readonly isInventing?: boolean | undefined;
   /** What a reload needs to resume “Invent it”. */
   readonly savedGame?: SavedGame | undefined;
   /** Set while the space-time diagram is shown. */
@@ -161,41 +154,45 @@ export interface PlayerState {
   readonly work?: BackgroundWork | undefined;
 }
 
+export const runView: View = { kind: "run" };
+
+export const toolIn = ({ view }: PlayerState): string | undefined => (view.kind === "tool" ? view.id : undefined);
+export const proposalIn = ({ view }: PlayerState): LabProposal | undefined =>
+  view.kind === "proposal" ? view.proposal : undefined;
+export const isInventing = ({ view }: PlayerState): boolean => view.kind === "invention";
+
+/** Leaves a proposal or “Invent it”. A tool stays open, because it works on the run. */
+export const backAtRun = (state: PlayerState): PlayerState =>
+  proposalIn(state) || isInventing(state) ? { ...state, view: runView } : state;
+
 /** Returns a snapshot for undo: paused, and without an undo history of its own. */
 export const undoSnapshot = (state: PlayerState): PlayerState => ({
-  ...state,
+  ...backAtRun(state),
   playing: false,
   until: undefined,
   animation: undefined,
   notice: undefined,
   replaced: undefined,
-  proposal: undefined,
-  isInventing: undefined,
 });
 
-export const beginInventing = (state: PlayerState): PlayerState => ({
+const waitingBehind = (state: PlayerState, view: View): PlayerState => ({
   ...state,
-  isInventing: true,
-  proposal: undefined,
-  playing: false,
-  animation: undefined,
-  side: undefined,
-  tab: "",
-});
-
-export const withProposal = (state: PlayerState, proposal: LabProposal): PlayerState => ({
-  ...state,
-  proposal,
+  view,
   playing: false,
   animation: undefined,
   side: undefined,
 });
 
-type ViewSettings = Pick<PlayerState, "tab" | "side" | "picture" | "vocabulary" | "layers" | "axis" | "savedGame">;
+export const beginInventing = (state: PlayerState): PlayerState => waitingBehind(state, { kind: "invention" });
+
+export const withProposal = (state: PlayerState, proposal: LabProposal): PlayerState =>
+  waitingBehind(state, { kind: "proposal", proposal });
+
+type ViewSettings = Pick<PlayerState, "view" | "side" | "picture" | "vocabulary" | "layers" | "axis" | "savedGame">;
 
 /** Returns the view settings, which carry over from one run to the next. */
 export const viewSettingsOf = ({
-  tab,
+  view,
   side,
   picture,
   vocabulary,
@@ -203,7 +200,7 @@ export const viewSettingsOf = ({
   axis,
   savedGame,
 }: PlayerState): ViewSettings => ({
-  tab,
+  view,
   side,
   picture,
   vocabulary,
@@ -215,7 +212,8 @@ export const viewSettingsOf = ({
 export const showsDiagram = ({ picture, lab }: PlayerState): boolean => picture === "history" && !lab.presenter.alone;
 
 /** Returns whether a tool or a comparison has taken the picture's place. */
-export const hidesPicture = ({ tab, compared }: PlayerState): boolean => tab !== "" || compared !== undefined;
+export const hidesPicture = ({ view, compared }: PlayerState): boolean =>
+  view.kind === "tool" || compared !== undefined;
 
 /** Returns whether a view of single steps is open, so that a story must neither group nor skip any. */
 export const isInspecting = (state: PlayerState): boolean => hidesPicture(state) || showsDiagram(state);
@@ -224,11 +222,9 @@ export const isInspecting = (state: PlayerState): boolean => hidesPicture(state)
 export const plainStory: StoryMode = { kind: "story", poster: false, asking: false, answers: new Map() };
 
 export const storyIn = ({ mode }: PlayerState): StoryMode | undefined => (mode.kind === "story" ? mode : undefined);
-export const excerptIn = ({ mode }: PlayerState): ExcerptMode | undefined =>
-  mode.kind === "excerpt" ? mode : undefined;
 export const turnIn = ({ mode }: PlayerState): Turn | undefined => (mode.kind === "turn" ? mode.turn : undefined);
 
-/** Changes a story. Leaves an excerpt or a turn as it is. */
+/** Changes a story. Leaves a turn as it is. */
 export const withStory = (state: PlayerState, changes: Partial<Omit<StoryMode, "kind">>): PlayerState =>
   state.mode.kind === "story" ? { ...state, mode: { ...state.mode, ...changes } } : state;
 

@@ -7,14 +7,14 @@ import type { SavedLab } from "../../../wire/run";
 import { branchSteps, switchBranch } from "./branching";
 import { compareWith } from "../compare/comparing";
 import { openAtStart, openTab } from "./opening";
-import { beginInventing, type PlayerState, plainStory, turnIn } from "./player-state";
+import { beginInventing, type PlayerState, plainStory, turnIn, isInventing, toolIn } from "./player-state";
 import { defaultsField, scenarioInVersion } from "../../../lab-kit/runs/defaults";
 import { openScenario, setupFor, findScenario } from "../../../lab-kit/settings";
 import { resumeTurn } from "../turn/entering";
 import { saveTurn } from "../../../lab-kit/play/saved-turn";
 
 export function toSavedLab(state: PlayerState): SavedLab {
-  const { setup, scenario, current, cursor, tab, picture, vocabulary, layers, axis } = state;
+  const { setup, scenario, current, cursor, picture, vocabulary, layers, axis } = state;
   const turn = turnIn(state);
   const more = state.unknownFields;
   return {
@@ -23,14 +23,14 @@ export function toSavedLab(state: PlayerState): SavedLab {
     ...defaultsField(state.lab, scenario),
     current,
     cursor,
-    tab,
+    tab: toolIn(state) ?? "",
     ...(picture !== undefined && { picture }),
     ...(vocabulary !== undefined && { vocabulary }),
     ...(layers.length > 0 && { layers: [...layers] }),
     ...(axis !== "physical" && { axis }),
     ...(turn && { turn: saveTurn(turn) }),
     ...(more && { more }),
-    ...(state.isInventing && { isInventing: true }),
+    ...(isInventing(state) && { isInventing: true }),
     ...(state.savedGame && { game: state.savedGame }),
     ...comparedOf(state),
     setup: { ...setup, off: [...setup.off] },

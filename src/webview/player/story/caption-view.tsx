@@ -20,15 +20,12 @@ export interface CaptionProps extends PlayerHandle {
   readonly context: RenderContext;
   readonly openPaper: OpenPaper;
   readonly run: (command: PlayerCommand) => void;
-  /** Replaces an excerpt's caption. */
-  readonly conclusion: Headline | undefined;
 }
 
-export function CaptionView({ context, openPaper, run, conclusion, ...player }: CaptionProps): JSX.Element {
+export function CaptionView({ context, openPaper, run, ...player }: CaptionProps): JSX.Element {
   const { state, setState } = player;
   const { presenter } = context;
-  const headline = conclusion ?? headlineOf(state, presenter);
-  if (state.mode.kind === "excerpt") return <HeadlineCaption {...{ headline, context, openPaper }} />;
+  const headline = headlineOf(state, presenter);
   if (headline.kind === "poster")
     return (
       <PosterCaption

@@ -14,7 +14,7 @@ import { explanationAtCursor } from "../explanation";
 import type { CaptionKind } from "../frame/frame";
 import { animationOf } from "../state/animation";
 import { rootBranchTitle } from "../state/moments";
-import { type FoundRun, type PlayerState, recordingOf, excerptIn, storyIn } from "../state/player-state";
+import { type FoundRun, type PlayerState, recordingOf, storyIn } from "../state/player-state";
 import { runIndexOf } from "../state/selectors";
 import { beatAtCursor, comingPause, modifiedRunTitle, pauseAtCursor, showsPoster, storyOf } from "./story";
 import { isScripted } from "../state/scripted";
@@ -134,13 +134,10 @@ const lowerFirst = (title: string): string =>
 function openingHeadline(state: PlayerState, presenter: Presenter): Headline {
   const { scenario, setup } = state;
   const found = storyIn(state)?.found;
-  const excerpt = excerptIn(state);
   if (found) return plain("opening", `${rootBranchTitle(state)}.`, found.isDeadEnd ? "" : describeFound(found));
-  // An excerpt's page has enough space to show the whole hint.
-  if (scenario.goal) return plain("opening", scenario.goal.title, excerpt ? "" : scenario.goal.hint);
+  if (scenario.goal) return plain("opening", scenario.goal.title, scenario.goal.hint);
   const title = modifiedRunTitle(state, presenter);
   if (isScripted(state)) {
-    if (excerpt) return plain("opening", scenarioQuestion(scenario));
     // The text describes what is about to happen, not the first state. The title screen has already asked the question.
     const opening = {
       ...fromSentences("opening", scenario.watch.replace(`${scenario.question} `, "")),
@@ -182,13 +179,9 @@ function describeAnswer({ prediction, chosen, correct }: AnsweredQuestion) {
 }
 
 /** Describes the current position for a screen reader: the step, its time, and all that the caption and callout say. */
-export function describePosition(
-  state: PlayerState,
-  presenter: Presenter,
-  caption = headlineOf(state, presenter),
-): string {
+export function describePosition(state: PlayerState, presenter: Presenter): string {
   const event = recordingOf(state).events[state.cursor - 1];
-  const { label = "", keyTitle, phrase: headline, reason } = caption;
+  const { label = "", keyTitle, phrase: headline, reason } = headlineOf(state, presenter);
   const heading = keyTitle ?? label;
   const text = [phrase`${heading && withFullStop(heading)}`, headline, reason]
     .map((part) => formatPhrase(part, presenter))

@@ -3,7 +3,7 @@ import { posterOf } from "../../../lab-kit/story/poster";
 import { beatKeyframe, closingKeyframe, type Framing } from "../../../lab-kit/story/keyframes";
 import type { Keyframe } from "../../../views/diagram/keyframe";
 import { questionAt, revealableSteps } from "../asking/asking";
-import { excerptIn, isInspecting, type PlayerState, recordingOf, isTurn } from "../state/player-state";
+import { isInspecting, type PlayerState, recordingOf, isTurn } from "../state/player-state";
 import { beatAtCursor, pauseAtCursor, showsPoster, storyOf } from "./story";
 
 export type KeyframeOptions = Pick<Framing, "presenter" | "size" | "showsLegend" | "focus">;
@@ -18,8 +18,7 @@ export function framingOf(state: PlayerState, options: KeyframeOptions): Framing
   return {
     ...options,
     live: isTurn(state),
-    // An excerpt's limit also withholds steps, but it is not a question.
-    asking: !excerptIn(state) && revealableSteps(state, run) < run.length,
+    asking: revealableSteps(state, run) < run.length,
     asked: isAsked ? next?.node : undefined,
     hidesFocus: isOpen,
     awaited: isOpen && next?.action.type === "deliver" ? next.action.packet : undefined,

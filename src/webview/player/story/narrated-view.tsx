@@ -1,4 +1,4 @@
-// The player in a story or an excerpt: the picture and its caption. A move on the picture hands the run to the user.
+// The player in a story: the picture and its caption. A move on the picture hands the run to the user.
 import type { JSX } from "preact";
 import type { Move } from "../../../lab-kit/public/contract";
 import { PictureArea, type ViewProps } from "../pictures";
@@ -11,8 +11,6 @@ import { type CaptionProps, CaptionView } from "./caption-view";
 import { useNextBeat, useStillBeat } from "./beat-timers";
 
 interface NarratedProps extends ViewProps, CaptionProps {
-  /** Replaces the caption. */
-  readonly words: JSX.Element | undefined;
   /** Whether to name each kind of mark under the picture when it first appears. */
   readonly namesMarks: boolean;
   readonly showsLegend: boolean;
@@ -24,7 +22,7 @@ interface NarratedProps extends ViewProps, CaptionProps {
 }
 
 export function NarratedView(props: NarratedProps): JSX.Element {
-  const { state, words, where } = props;
+  const { state, where } = props;
   useNextBeat(props);
   // Otherwise the picture's animation ends each beat.
   useStillBeat(props, hidesPicture(state));
@@ -34,9 +32,9 @@ export function NarratedView(props: NarratedProps): JSX.Element {
         <DiagramPane {...props} />
       </PictureArea>
       <Toasts {...props} />
-      {words ?? <CaptionView {...props} />}
+      <CaptionView {...props} />
       <p class="visually-hidden" aria-live="polite">
-        {!words && where}
+        {where}
       </p>
     </>
   );

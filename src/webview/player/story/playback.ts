@@ -4,13 +4,13 @@
 import { clamp } from "../../../base/numbers";
 import { explainViolation } from "../../../lab-kit/checks/explain-violation";
 import { readingMsOf } from "../../../lab-kit/story/caption";
-import { beatAt, beatLeadingTo } from "../../../lab-kit/story/story";
+import { beatAt } from "../../../lab-kit/story/story";
 import { beatsBefore } from "../../../lab-kit/story/clip";
 import { BEAT_EVENTS_MAX } from "../../../views/diagram/beats";
 import { isAtStoryEnd } from "../conclusion";
 import { animateMove, animationOf, finishAnimation, play } from "../state/animation";
 import { isRunOver, nextSeededStep, seek, stepForward } from "../state/moves";
-import { isInspecting, type PlayerState, recordingOf, excerptIn, pastPoster, storyIn } from "../state/player-state";
+import { isInspecting, type PlayerState, recordingOf, pastPoster, storyIn } from "../state/player-state";
 import { headlineOf } from "./headline";
 import { beatAtCursor, comingPause, nextPause, showsPoster, skippedTail, storyOf } from "./story";
 
@@ -22,14 +22,6 @@ export function openingMs(state: PlayerState): number {
 }
 
 export const pause = (state: PlayerState): PlayerState => ({ ...state, playing: false, until: undefined });
-
-/** Makes the run an excerpt that ends at state `until`, and starts playing towards that state. */
-export function playUpTo(state: PlayerState, until: number): PlayerState {
-  const end = Math.min(until, state.length);
-  const start = state.cursor < end ? state.cursor : 0;
-  const excerpt: PlayerState = { ...state, mode: { kind: "excerpt", start, end }, notice: undefined };
-  return state.cursor < end ? play(excerpt) : pause(seek(excerpt, end));
-}
 
 /** Plays the run again from its start. */
 export const replay = (state: PlayerState): PlayerState =>
@@ -48,9 +40,10 @@ export function playBeat(state: PlayerState): PlayerState {
   const animated = { ...pastPoster(next), told, animation: { ...told, isPaced: state.playing } };
   const stopsAtViolation = state.until === undefined && storyOf(next).violations.includes(next.cursor);
   const stops =
-    next.cursor >= Math.min(state.until ?? Infinity, excerptIn(state)?.end ?? Infinity) ||
+    next.cursor >= (state.until ?? Infinity) ||
     comingPause(next) !== undefined ||
-    (!excerptIn(state) && (stopsAtViolation || isAtStoryEnd(next))) ||
+    stopsAtViolation ||
+    isAtStoryEnd(next) ||
     isRunOver(next);
   return stops ? pause(animated) : animated;
 }
@@ -106,7 +99,7 @@ export function stepBack(state: PlayerState): PlayerState {
   const { cursor } = state;
   if (isInspecting(state)) return pause(seek(state, cursor - 1));
   const tail = skippedTail(state);
-  const beat = excerptIn(state) ? beatLeadingTo(storyOf(state), cursor) : beatAtCursor(state);
+  const beat = beatAtCursor(state);
   return pause(seek(state, cursor > tail.from && cursor <= tail.to ? tail.from : (beat?.from ?? 0)));
 }
 

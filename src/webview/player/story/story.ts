@@ -9,15 +9,7 @@ import { conclusionOf } from "../conclusion";
 import { knownVerdicts } from "../search/worker-verdicts";
 import { animationOf } from "../state/animation";
 import { rootBranchTitle } from "../state/moments";
-import {
-  type FoundRun,
-  isInspecting,
-  type PlayerState,
-  recordingOf,
-  excerptIn,
-  storyIn,
-  withStory,
-} from "../state/player-state";
+import { type FoundRun, isInspecting, type PlayerState, recordingOf, storyIn, withStory } from "../state/player-state";
 import { isScripted, scriptedSteps } from "../state/scripted";
 import { isRunOver } from "../state/moves";
 import { describeState, type StateAccount } from "../../../lab-kit/story/describe-state";
@@ -33,7 +25,7 @@ export const storyOf = memoize((state: PlayerState): Story => {
     {
       hasKeySteps: scripted >= 0,
       abridgedUpTo: isInspecting(state) ? 0 : scripted,
-      stops: [excerptIn(state)?.end ?? scenario.steps],
+      stops: [scenario.steps],
       verdicts: knownVerdicts(run),
     },
   );
@@ -67,7 +59,7 @@ type Pause =
   | { readonly kind: "dead end"; readonly found: FoundRun }
   | { readonly kind: "outcome"; readonly outlook: Outlook };
 
-/** Returns the pause that follows the current beat. An excerpt has no pauses, because its page supplies them. */
+/** Returns the pause that follows the current beat. */
 export function comingPause(state: PlayerState): Pause | undefined {
   const { mode, cursor, length } = state;
   if (mode.kind !== "story") return undefined;
@@ -91,7 +83,7 @@ function outcomeOf(state: PlayerState): Outlook | undefined {
   return isRunOver(state) || cursor === scenario.steps ? accountOf(state) : undefined;
 }
 
-/** Says what matters at the cursor of a story or an excerpt. */
+/** Says what matters at the cursor of a story. */
 function accountOf(state: PlayerState): StateAccount {
   const { lab, scenario, setup, cursor, length } = state;
   const run = recordingOf(state);

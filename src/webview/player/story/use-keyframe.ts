@@ -4,7 +4,7 @@ import { useEffect, useMemo, useRef } from "preact/hooks";
 import type { Keyframe } from "../../../views/diagram/keyframe";
 import { whenIdle } from "../../platform/idle";
 import { animationOf, play } from "../state/animation";
-import { isInspecting, type PlayerState, recordingOf, excerptIn, storyIn } from "../state/player-state";
+import { isInspecting, type PlayerState, recordingOf, storyIn } from "../state/player-state";
 import { useIsChangingRapidly } from "../use-deferred";
 import { playBeat } from "./playback";
 import { keyframeAt, type KeyframeOptions } from "./keyframe-at";
@@ -25,7 +25,6 @@ const inputsOf = (state: PlayerState, options: KeyframeOptions | undefined): rea
   recordingOf(state),
   storyIn(state)?.asking,
   storyIn(state)?.answers,
-  excerptIn(state),
   state.cursor,
   storyOf(state).violations.join(),
   beatAtCursor(state)?.from,

@@ -5,7 +5,7 @@ import { setupAtPoint, type SweepPlan } from "../../../lab-kit/sweeps/sweep";
 import { IconButton } from "../../ui/button";
 import { ExhibitPane } from "../exhibit-pane";
 import { changeSetting, changeSetup, followLink } from "../state/opening";
-import type { PlayerState } from "../state/player-state";
+import { type PlayerState, runView } from "../state/player-state";
 import { snapshotAtCursor } from "../state/selectors";
 import { AboutTool } from "./about-tool";
 import { AttemptsTool } from "./attempts-tool";
@@ -28,7 +28,12 @@ export function ToolSheet(props: SheetProps): JSX.Element {
     <div class="card tool-sheet">
       <div class="tool-title">
         <h2>{tool.title}</h2>
-        <IconButton name="Close" keys="Escape" icon="close" press={() => setState((prev) => ({ ...prev, tab: "" }))} />
+        <IconButton
+          name="Close"
+          keys="Escape"
+          icon="close"
+          press={() => setState((prev) => ({ ...prev, view: runView }))}
+        />
       </div>
       <div class={`tool-body panel-${tool.id}`} ref={body} role="region" aria-label={tool.title} tabIndex={0}>
         <ToolContent {...props} />

@@ -5,26 +5,18 @@ import type { LabTarget } from "../../../../src/wire/run";
 import { openRun } from "../../../../src/webview/player/state/opening";
 import { headerVerdict } from "../../../../src/webview/player/header-verdict";
 import { marksIn } from "../../../../src/webview/player/mark-key";
-import { applyCommand } from "../../../../src/webview/player/state/keys";
 import { seek } from "../../../../src/webview/player/state/moves";
 import { endingOf } from "../../../../src/webview/player/story/ending";
-import { playUpTo } from "../../../../src/webview/player/story/playback";
 import { keyframeAt } from "../../../../src/webview/player/story/keyframe-at";
 import { storyOf } from "../../../../src/webview/player/story/story";
 
 const raft = findLab("raft")!;
 const open = (scenario: string, more?: Partial<LabTarget>) => openRun(raft, { lab: "raft", scenario, ...more });
 
-it("stops at the last key step with the conclusion, where Space replays it", () => {
+it("stops at the last key step", () => {
   const run = open("split-vote");
-  const { until, conclusion } = endingOf(run);
-  expect([until, until < run.length, conclusion?.kind]).toEqual([
-    Math.max(...storyOf(run).keySteps.keys()),
-    true,
-    "conclusion",
-  ]);
-  const ended = { ...seek(playUpTo(run, until), Infinity), playing: false };
-  expect([ended.cursor, applyCommand(ended, "toggle")]).toMatchObject([until, { cursor: 0, playing: true }]);
+  const until = endingOf(run);
+  expect([until, until < run.length]).toEqual([Math.max(...storyOf(run).keySteps.keys()), true]);
 });
 
 it("names a mark only once the picture has it", () => {

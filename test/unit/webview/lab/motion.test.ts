@@ -12,14 +12,7 @@ import { seek } from "../../../../src/webview/player/state/moves";
 import { openFirstView, openTarget } from "../../../../src/webview/player/state/opening";
 import { type PlayerState, recordingOf } from "../../../../src/webview/player/state/player-state";
 import { headlineOf } from "../../../../src/webview/player/story/headline";
-import {
-  hasNext,
-  playBeat,
-  playToNextPause,
-  stepBack,
-  stepOn,
-  playUpTo,
-} from "../../../../src/webview/player/story/playback";
+import { hasNext, playBeat, playToNextPause, stepBack, stepOn } from "../../../../src/webview/player/story/playback";
 import { keyframeAt } from "../../../../src/webview/player/story/keyframe-at";
 import { nextPause } from "../../../../src/webview/player/story/story";
 import { filmOf } from "../../../player/film";
@@ -129,22 +122,16 @@ it("ends a changed run with an outcome that is computed from its state", () => {
   ]);
 });
 
-describe("an excerpt", () => {
+describe("a story", () => {
   const answer = openTarget(paxos as Lab, { lab: "paxos", scenario: "b3-bites", moment: "b3-bites" });
-  const { cursor, lab } = answer;
+  const { lab } = answer;
   const hasCallout = (state: PlayerState): boolean =>
     diagramShapes(keyframeAt(state, { presenter: lab.presenter, size, showsLegend: false })).some(
       (shape) =>
         shape.key.startsWith("callout") || (shape.kind === "text" && shape.role === "callout" && shape.text !== ""),
     );
 
-  it("plays to its limit, which neither a step nor a jump can pass", () => {
-    const held = playOut(playUpTo(seek(answer, 0), cursor - 1));
-    expect([held.cursor, stepOn(held).cursor, seek(held, 99).cursor]).toEqual([cursor - 1, cursor - 1, cursor - 1]);
-    expect(playOut(playUpTo(held, cursor)).cursor).toBe(cursor);
-  });
-
-  it("keeps the story's callouts, which a clip omits", () => {
-    expect(hasCallout(playUpTo(answer, cursor))).toBe(true);
+  it("keeps its callouts, which a clip omits", () => {
+    expect(hasCallout(answer)).toBe(true);
   });
 });

@@ -7,7 +7,6 @@ import type { PictureTarget } from "../../../../src/views/selection";
 import { answersByNode } from "../../../../src/webview/player/asking/asking";
 import { clickActionsOf } from "../../../../src/webview/player/clicks";
 import { nodeMenuMoves } from "../../../../src/webview/player/node-menu-moves";
-import { playUpTo } from "../../../../src/webview/player/story/playback";
 import { openTarget } from "../../../../src/webview/player/state/opening";
 
 describe("a hit target", () => {
@@ -35,9 +34,9 @@ describe("a hit target", () => {
   });
 });
 
-it("offers moves in an excerpt, as in a story", () => {
+it("offers moves in a story", () => {
   const run = openTarget(paxos as Lab, { lab: "paxos", step: 0 });
-  expect(clickActionsOf(playUpTo(run, 0), run.lab.presenter).hasActions({ kind: "node", node: "A" })).toBe(true);
+  expect(clickActionsOf(run, run.lab.presenter).hasActions({ kind: "node", node: "A" })).toBe(true);
 });
 
 it("opens no menu for a node without moves, such as f4's decoder when it cannot crash", () => {

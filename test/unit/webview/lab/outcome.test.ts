@@ -375,6 +375,6 @@ it("says how the servers that were added to Zab will join, and they do", () => {
 
 it("opens “Invent it” from a link, if the simulation has it", () => {
   const open = (lab: string) => openPage(findLab(lab)!, { lab, moment: "invent" });
-  expect(open("paxos").isInventing).toBe(true);
+  expect(open("paxos").view.kind).toBe("invention");
   expect(open("f4").notice?.text).toContain("does not offer “Invent it”");
 });

@@ -55,11 +55,14 @@ describe("opening a target", () => {
   });
 
   it("opens the requested tab, and keeps the current run unless a scenario is named", () => {
-    expect(openTarget(lab, { lab: "paxos", tab: "sweep" }).tab).toBe("sweep");
+    expect(openTarget(lab, { lab: "paxos", tab: "sweep" }).view).toEqual({ kind: "tool", id: "sweep" });
     const altered = restartScenario(b3(), { seed: 77 }, "Seed 77.");
-    expect(followLink(altered, { lab: "paxos", tab: "sweep" })).toEqual({ ...altered, tab: "sweep" });
+    expect(followLink(altered, { lab: "paxos", tab: "sweep" })).toEqual({
+      ...altered,
+      view: { kind: "tool", id: "sweep" },
+    });
     expect(followLink(altered, { lab: "paxos", scenario: "b3-bites", tab: "properties" })).toMatchObject({
-      tab: "properties",
+      view: { kind: "tool", id: "properties" },
       setup: b3().setup,
     });
   });

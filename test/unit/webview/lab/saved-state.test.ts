@@ -5,7 +5,7 @@ import type { Lab } from "../../../../src/lab-kit/lab";
 import { switchBranch } from "../../../../src/webview/player/state/branching";
 import { openTarget } from "../../../../src/webview/player/state/opening";
 import { seek, stepForward } from "../../../../src/webview/player/state/moves";
-import { type PlayerState, recordingOf, withStory } from "../../../../src/webview/player/state/player-state";
+import { type PlayerState, recordingOf, withStory, toolIn } from "../../../../src/webview/player/state/player-state";
 import { fromSavedLab, toSavedLab } from "../../../../src/webview/player/state/saved-state";
 import { savedLabSchema } from "../../../../src/wire/run";
 import { withSavedBranch } from "../../../player/saved-branch";
@@ -26,7 +26,7 @@ function other(state: PlayerState): NetAction<unknown> {
 describe("saved player state", () => {
   const forked = (): PlayerState => {
     const one = withSavedBranch(seek(b3(), 5), other(seek(b3(), 5)));
-    return seek({ ...stepForward(one), tab: "branches" }, 4);
+    return seek({ ...stepForward(one), view: { kind: "tool", id: "branches" } }, 4);
   };
 
   it.each(["events", "state", "actions", "rules"])("opens a run whole that was saved on the former %s tab", (tab) => {
@@ -39,7 +39,7 @@ describe("saved player state", () => {
     const state = forked();
     const wire = savedLabSchema.parse(JSON.parse(JSON.stringify(toSavedLab(state))));
     const back = fromSavedLab(lab, wire);
-    expect([back.cursor, back.current, back.tab, back.length]).toEqual([
+    expect([back.cursor, back.current, toolIn(back), back.length]).toEqual([
       state.cursor,
       state.current,
       "branches",

@@ -3,28 +3,39 @@
 // beside it, paused except in the rows that say otherwise.
 // pdf.js has the same viewport, with a bare text box beside it.
 //
-// PAPERS names a folder of PDFs, which should include a scan; without it, one paper is generated. ONLY is a regular
-// expression for the actions to measure, and PROFILE=1 also prints where the time goes.
+// PAPERS names a folder of PDFs, which should include a scan; without it, one paper is generated.
+// PROFILE=1 also prints where the time goes.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
+import { viewTypes } from "../../src/host/platform/view-types";
 import type { NewNote } from "../../src/reading/notes/notes";
 import { readBody } from "../../src/reading/papers/body";
 import { inferPageLabels } from "../../src/reading/papers/page-labels";
 import { launchBrowser } from "../editor/browser";
 import { MainThread, restyledElements, type TraceEvent } from "../editor/main-thread";
 import { projectRoot } from "../editor/paths";
+import { Editor } from "../pages/joined";
 import { besideText, playBeside, textIsRead, useTool } from "../pages/paper-parts";
-import { openSessionIn, shipped } from "../pages/session-page";
+import { openSessionIn, pdfPath, shipped } from "../pages/session-page";
 import { longIsland } from "../papers/island";
 import { makePdf } from "../papers/make-pdf";
 import { textOf } from "../papers/read-pdf";
 import { journal, setPaper } from "../papers/set-paper";
+import { uriOf } from "../stand-in/window";
 
-const { PAPERS, ONLY = "", PROFILE } = process.env;
+const { PAPERS, PROFILE } = process.env;
 /** A laptop's editor, beside its side bar. */
 const viewport = { width: 1010, height: 672 };
-const aims: Readonly<Record<string, number>> = { key: 0.5, select: 1, scroll: 1.5, resize: 1.5, zoom: 1.5 };
+const aims: Readonly<Record<string, number>> = {
+  key: 0.5,
+  select: 1,
+  "first page": 1.5,
+  "new page": 1.5,
+  scroll: 1.5,
+  resize: 1.5,
+  zoom: 1.5,
+};
 const noteCount = 50;
 
 /** Milliseconds, by action. */
@@ -59,7 +70,6 @@ class Reader {
   /** Records the mean of `count` actions. With `settles`, it includes the work that follows the last one. */
   async measure(name: string, count: number, act: (at: number) => Promise<unknown>, settles = true): Promise<void> {
     const { thread } = this;
-    if (!new RegExp(ONLY).test(name)) return;
     if (settles) await thread.quiet();
     const run = async (): Promise<void> => {
       const before = await thread.spent();
@@ -80,7 +90,7 @@ class Reader {
 
   async readTenPages(): Promise<void> {
     const count = await this.page.locator(".sheets .page").count();
-    for (let number = 1; number <= Math.min(count, 10); number++) await this.goToPage(number);
+    await this.measure("new page", Math.min(count, 10), (at) => this.goToPage(at + 1));
     await this.goToPage(3);
     await this.thread.quiet();
   }
@@ -88,7 +98,7 @@ class Reader {
   async type(name: string, text = "the system is", settles = true): Promise<void> {
     await this.measure(name, text.length, (at) => this.thread.press(text.charAt(at)), settles);
     const typed = await this.page.evaluate(() => (document.activeElement as HTMLInputElement).value);
-    if (this.costs.has(name) && !typed?.endsWith(text)) throw new Error("The keys went astray.");
+    if (!typed?.endsWith(text)) throw new Error("The keys went astray.");
   }
 
   /** Playwright's own mouse runs scripts in the page while a button is down. */
@@ -118,20 +128,25 @@ class Reader {
     if (await this.page.evaluate(() => getSelection()?.isCollapsed)) throw new Error("Nothing was selected.");
   }
 
-  async scroll(name: string, settles = true): Promise<void> {
-    await this.goToPage(3);
-    await this.page.mouse.move(250, 300);
-    await this.measure(name, 16, () => this.page.mouse.wheel(0, 100), settles);
-  }
-
   async moveAbout(): Promise<void> {
     const { page, thread } = this;
-    await this.scroll("scroll");
+    await this.goToPage(3);
+    await page.mouse.move(250, 300);
+    await this.measure("scroll", 16, () => page.mouse.wheel(0, 100));
     await this.goToPage(3);
     const resize = (at: number) => page.setViewportSize({ ...viewport, width: viewport.width - (at % 2 ? 0 : 40) });
-    await this.measure("resize", 2, (at) => resize(at).then(() => thread.quiet()));
-    await this.measure("zoom", 2, (at) =>
-      page.keyboard.press(at % 2 ? "Control+-" : "Control+=").then(() => thread.quiet()),
+    const scale = () => page.evaluate(() => document.querySelector(".pdfViewer")?.getAttribute("style"));
+    const rescale = (act: (at: number) => Promise<void>) => async (at: number) => {
+      const before = await scale();
+      await act(at);
+      await thread.quiet();
+      if ((await scale()) === before) throw new Error("The scale did not change.");
+    };
+    await this.measure("resize", 4, rescale(resize));
+    await this.measure(
+      "zoom",
+      4,
+      rescale((at) => page.keyboard.press(at % 2 ? "Control+-" : "Control+=")),
     );
   }
 }
@@ -178,6 +193,8 @@ async function inOurs(name: string, pdf: Buffer, layout: string): Promise<Costs>
   await useTool(page, layout);
   const reader = new Reader(await MainThread.of(page));
   await reader.readTenPages();
+  const lost = await page.locator(".read-paper [data-slot-lost] .note").count();
+  if (lost > 0) console.log(`${name}: ${lost} of the notes were not found in the text.`);
   await reader.select();
   await reader.measure("highlight", 1, () => call("compose", { kind: "highlight" }));
   await page.keyboard.press("Control+f");
@@ -190,17 +207,37 @@ async function inOurs(name: string, pdf: Buffer, layout: string): Promise<Costs>
   await page.getByRole("button", { name: "Write a note" }).click();
   await reader.thread.press("a");
   await reader.type("key");
+  await page.keyboard.insertText("\n\n\n");
+  await reader.measure("key, new line", 4, () => reader.thread.press("Enter"));
   await page.keyboard.press("Control+Enter");
   await reader.moveAbout();
-  await page.getByRole("button", { name: "Write a note" }).click();
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await playBeside(page, { lab, scenario });
-  await besideText(page).getByRole("button", { name: "Pause" }).waitFor();
-  await page.locator(".read-paper .note-editor > textarea").focus();
+  const pause = besideText(page).getByRole("button", { name: "Pause" });
+  await pause.waitFor();
+  await page.getByRole("button", { name: "Write a note" }).dispatchEvent("click");
   await reader.type("key, playing", "quorum", false);
-  await reader.scroll("scroll, playing", false);
+  if (!(await pause.isVisible())) reader.costs.set("key, playing", NaN);
   await window.close();
   return reader.costs;
+}
+
+async function untilFirstPage(thread: MainThread): Promise<number> {
+  await thread.page.waitForFunction(() => document.querySelector(".endOfContent"), undefined, { polling: 50 });
+  return thread.spent();
+}
+
+/** Opens the file as the Explorer does. This covers the page alone; `open-pdf` includes the editor and the host. */
+async function firstPageInOurs(pdf: Buffer): Promise<number> {
+  let thread: MainThread | undefined;
+  const editor = new Editor(await browser.newContext({ viewport: { ...viewport, width: viewport.width / 2 } }), {
+    files: { [pdfPath]: pdf },
+    prepare: async (page) => (thread = await MainThread.of(page)),
+  });
+  const window = await editor.openWindow();
+  await window.inHost(() => window.execute("vscode.openWith", uriOf(pdfPath), viewTypes.paper));
+  await window.activeTab.loaded();
+  return untilFirstPage(thread!).finally(() => window.close());
 }
 
 const stockViewer = `<!DOCTYPE html><link rel="stylesheet" href="/legacy/web/pdf_viewer.css">
@@ -230,9 +267,9 @@ async function inTheirs(pdf: Buffer): Promise<Costs> {
       pathname === "/paper.pdf" ? { body: pdf } : { path: join(projectRoot, "node_modules/pdfjs-dist", pathname) },
     );
   });
-  await page.goto("http://viewer.test/");
-  await page.locator(".endOfContent").first().waitFor({ state: "attached" });
   const reader = new Reader(await MainThread.of(page));
+  await page.goto("http://viewer.test/");
+  reader.costs.set("first page", await untilFirstPage(reader.thread));
   await reader.readTenPages();
   await reader.select();
   await page.locator("textarea").press("a");
@@ -266,6 +303,8 @@ try {
   const guide = await keyInGuide();
   for (const [name, pdf] of papers) {
     const layouts = [await inOurs(name, pdf, "One column"), await inOurs(name, pdf, "Whole pages")] as const;
+    const firstPage = await firstPageInOurs(pdf);
+    for (const costs of layouts) costs.set("first page", firstPage);
     const theirs = await inTheirs(pdf);
     const compare = (title: string, action: string, baseline: number | undefined, aim: number | undefined): void => {
       const costs = layouts.map((each) => each.get(action) ?? NaN);
@@ -274,7 +313,7 @@ try {
     };
     row(`${name}, ms`, ["baseline", "one column", "ratio", "whole pages", "ratio", "aim"]);
     for (const action of layouts[0].keys())
-      compare(action, action, theirs.get(action.replace(", playing", "")), aims[action]);
+      compare(action, action, theirs.get(action.replace(/,.*/, "")), aims[action]);
     compare("key, against a guide", "key", guide, 2);
   }
 } finally {

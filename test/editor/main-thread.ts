@@ -40,8 +40,10 @@ export class MainThread {
       const before = await work();
       await this.nextFrame();
       await sleep(400);
-      if ((await work()) - before < 2) return;
+      const isDrawing = () => this.page.evaluate(() => document.querySelector(".page.loading") !== null);
+      if ((await work()) - before < 2 && !(await isDrawing())) return;
     }
+    throw new Error("The page never came to rest.");
   }
 
   /** A real key is held for longer than a frame. */

@@ -47,22 +47,22 @@ export class PageHighlights {
       this.refresh();
     };
     this.#nearness = new IntersectionObserver(follow, { root: scroller, rootMargin: "20%" });
-    addPainter((name, ranges) => this.#paint(name, ranges));
+    addPainter((name, ranges, priority) => this.#paint(name, ranges, priority));
   }
 
-  #paint(name: string, ranges: readonly AbstractRange[]): readonly AbstractRange[] {
+  #paint(name: string, ranges: readonly AbstractRange[], priority: number): readonly AbstractRange[] {
     const byPage = new Map<Element | undefined, AbstractRange[]>();
     for (const range of ranges) {
       const sheet = range.startContainer.parentElement?.closest(".page");
       addToGroup(byPage, sheet && this.#scroller.contains(sheet) ? sheet : undefined, range);
     }
     for (const sheet of new Set([...this.#pages.keys(), ...byPage.keys()]))
-      if (sheet) this.#setMarks(sheet, name, byPage.get(sheet) ?? []);
+      if (sheet) this.#setMarks(sheet, name, byPage.get(sheet) ?? [], priority);
     this.refresh();
     return byPage.get(undefined) ?? [];
   }
 
-  #setMarks(sheet: Element, name: string, ranges: readonly AbstractRange[]): void {
+  #setMarks(sheet: Element, name: string, ranges: readonly AbstractRange[], priority: number): void {
     const { layer, marks } = getOrInsert(this.#pages, sheet, (): MarkedPage => {
       this.#nearness.observe(sheet);
       return { layer: htmlElement("div", { className: "highlights" }), marks: new Map(), layout: [], isNear: false };
@@ -79,6 +79,7 @@ export class PageHighlights {
           .map(({ node, from, to }) => node.data.slice(from, to))
           .join(""),
       });
+      element.style.zIndex = String(priority);
       return { range, element, isMeasured: false };
     });
     if (now.length > 0) marks.set(name, now);

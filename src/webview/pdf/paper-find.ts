@@ -38,7 +38,7 @@ export class PaperFind {
     store.dispatch({ kind: "switched", data: { find: { query: collapseWhitespace(words || "") } } });
   }
 
-  /** Goes to the first match from the selected words on, or else from the top of the page. An empty query clears the matches. */
+  /** Goes to the first match from the selection or the top of the page on. An empty query clears the matches. */
   search(query: string): void {
     const { state, viewer } = this.#paper;
     const passages = state.content?.passages;

@@ -22,13 +22,14 @@ export function PaperMarks({ paper }: { readonly paper: OpenPaper }): JSX.Elemen
   const played = content.passages.floats.find(({ name }) => pressed?.kind === "run" && name === pressed.figure);
   return (
     <>
-      {blocks.flatMap(({ page, isLeftColumn, ...block }) => {
-        const { left, right } = map.position(page, 0, undefined);
-        const x = map.isStream ? 0 : isLeftColumn ? left : right - 3;
-        return map
-          .rectangles(page, { ...block, right: block.left + 1 })
-          .map(({ top, height }) => <div class="section-extent" style={boxStyle(new DOMRect(x, top, 3, height))} />);
-      })}
+      {!map.isStream &&
+        blocks.flatMap(({ page, isLeftColumn, ...block }) => {
+          const { left, right } = map.position(page, 0, undefined);
+          const x = isLeftColumn ? left : right - 3;
+          return map
+            .rectangles(page, { ...block, right: block.left + 1 })
+            .map(({ top, height }) => <div class="section-extent" style={boxStyle(new DOMRect(x, top, 3, height))} />);
+        })}
       {played &&
         map.rectangles(played.line.page, played.box).map((box) => <div class="playing-figure" style={boxStyle(box)} />)}
       <EnlargeButtons pdf={content.pdf} names={state.names} areas={map.shrunkNear(state.currentPage)} />

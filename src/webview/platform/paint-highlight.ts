@@ -7,7 +7,7 @@
 let hasCheckedInheritance = false;
 
 /** Draws the ranges that it is responsible for, in place of the last ones of that name, and returns the others. */
-type Painter = (name: string, ranges: readonly AbstractRange[]) => readonly AbstractRange[];
+type Painter = (name: string, ranges: readonly AbstractRange[], priority: number) => readonly AbstractRange[];
 
 const painters: Painter[] = [];
 const rangesByName = new Map<string, readonly AbstractRange[]>();
@@ -19,7 +19,7 @@ export const paintedRanges = (name: string): readonly AbstractRange[] => rangesB
 /** Replaces the document's highlight of this name. Where two overlap, the higher priority wins. */
 export function paintHighlight(name: string, ranges: readonly AbstractRange[], priority = 0): void {
   rangesByName.set(name, ranges);
-  const rest = painters.reduce((unpainted, paint) => paint(name, unpainted), ranges);
+  const rest = painters.reduce((unpainted, paint) => paint(name, unpainted, priority), ranges);
   if (rest.length === 0) return void CSS.highlights.delete(name);
   if (!hasCheckedInheritance) {
     hasCheckedInheritance = true;

@@ -133,9 +133,12 @@ test("a note sits under its paragraph, for the eye, the keyboard and a screen re
     const area = page.locator(".area-mark").first();
     const before = (await area.boundingBox())!;
     await card(page, "Too short").getByRole("button", { name: "Adjust" }).press("Enter");
-    await drag(before.x + before.width, before.y + before.height, 50, 200);
+    await page.locator(".sheets").evaluate((sheets) => sheets.scrollBy(0, 40));
+    await editor.settled();
+    await drag(before.x + before.width, before.y + before.height - 40, 50, 200);
     const after = (await area.boundingBox())!;
     expect([after.x, after.width]).toEqual([expect.closeTo(before.x, -1), expect.closeTo(before.width + 50, -1)]);
+    expect(after.y).toBeCloseTo(before.y - 40, -1);
     expect(after.height).toBeGreaterThan(before.height + 50);
     expect(await topOf(card(page, "Too short"))).toBeGreaterThan(after.y + after.height - 2);
   });
@@ -230,6 +233,14 @@ test("beside ten dense pages, a key changes no text layer and restyles only a fe
   );
   expect(repainted, "a CSS highlight would repaint its page at every key").toBe(0);
   expect(restyledElements(typing)).toBeLessThan(30);
+
+  const growing = await thread.trace(async () => {
+    await page.keyboard.insertText("\n".repeat(6));
+    await editor.settled();
+  });
+  const onPage = await sheet(page, 1).locator("*").count();
+  expect(await changes.jsonValue()).not.toEqual([]);
+  expect(restyledElements(growing), "a taller editor moves the text of its own page, once").toBeLessThan(1.5 * onPage);
 
   const appending = await thread.trace(async () => {
     await sheet(page, 1)

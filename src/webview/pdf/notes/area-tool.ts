@@ -87,6 +87,14 @@ export function selectArea(
     else draw(new DOMRect(left + x, top + y, Math.abs(width), Math.abs(height)));
     event.preventDefault();
   };
+  let { scrollLeft, scrollTop } = pagesElement;
+  // An area that is being adjusted belongs to the page, and moves with it.
+  const onScroll = (): void => {
+    const { x, y, width, height } = area;
+    draw(new DOMRect(x + scrollLeft - pagesElement.scrollLeft, y + scrollTop - pagesElement.scrollTop, width, height));
+    ({ scrollLeft, scrollTop } = pagesElement);
+  };
+  if (initial) pagesElement.addEventListener("scroll", onScroll, { signal: stop });
   pagesElement.addEventListener("pointerdown", onPointerDown, { signal: stop });
   pagesElement.addEventListener("pointermove", onPointerMove, { signal: stop });
   pagesElement.addEventListener("pointerup", onPointerUp, { signal: stop });

@@ -10,6 +10,8 @@ import { isRuleOff, type LocatedRule } from "./located-rules";
 const width = 30;
 const height = 24;
 const overhang = 14;
+/** The margin of one column, which stream.css sets. The lines that lead to notes run between it and the text. */
+const streamMargin = 22;
 /** The distance between a switch's target and the text, in pixels. */
 const gap = 3;
 /** The room that a switch's label needs above it, in pixels. */
@@ -66,9 +68,11 @@ function placeSwitches(rules: readonly LocatedRule[], lines: readonly PaperLine[
     const row = map.rectangle(line.page, { ...line, bottom: line.top - 1.25 * line.height });
     const page = map.position(line.page, line.left, undefined);
     const column = columnOf(line, lines, map);
-    const x = column.isSecond
-      ? Math.min(column.right + gap, page.right + overhang - width)
-      : Math.max(column.left - gap - width, page.left - overhang);
+    const x = map.isStream
+      ? page.left - streamMargin
+      : column.isSecond
+        ? Math.min(column.right + gap, page.right + overhang - width)
+        : Math.max(column.left - gap - width, page.left - overhang);
     let y = row.top + (row.height - height) / 2;
     // Rules may share a sentence, or be a line apart.
     for (const other of placed)

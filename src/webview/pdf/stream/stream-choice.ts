@@ -2,14 +2,13 @@
 import * as z from "zod/mini";
 import type { PaperGeometry } from "../../../reading/papers/page-geometry";
 import { storedValue } from "../../platform/stored";
+import { earlierStreamChoice } from "../compat/stream-choice";
 
 const stored = storedValue("one column", z.boolean());
-/** Earlier releases stored the choice among others. */
-const earlier = storedValue("paper layout", z.object({ isStream: z.optional(z.boolean()) }));
 
 /** The reader's last choice, which applies to every paper. */
 export const streamChoice = {
-  get: (): boolean | undefined => stored.get() ?? earlier.get()?.isStream,
+  get: (): boolean | undefined => stored.get() ?? earlierStreamChoice(),
   set: stored.set,
 };
 

@@ -53,6 +53,7 @@ export const boundaryFiles: readonly string[] = [
   "webview/notes/page-drafts.ts",
   "webview/pages/session/main.tsx",
   "webview/pages/session/saved-state.ts",
+  "webview/pdf/stream/stream-choice.ts",
   "webview/platform/draft-journal.ts",
   "webview/site/browser-progress.ts",
   "wire/site.ts",

@@ -100,7 +100,7 @@ test("in a guided paper, ideas are only underlined, and open when clicked", asyn
   const { page, call, editor } = await open({ intercept: { background: () => slow } }, guided);
   await step("the first page and the text do not wait for the ideas", async () => {
     await page.locator(".page canvas").first().waitFor();
-    await page.locator(".section-extent").first().waitFor();
+    await page.locator(".slices").first().waitFor();
   });
   release();
   await besideText(page).getByText("Watch the seal.").waitFor();

@@ -88,7 +88,6 @@ async function hoverFirstWord(page: Page): Promise<readonly string[]> {
 test("the note follows the section, a figure plays beside one column, and highlights survive leaving", async () => {
   const { page, call, window, entry } = await openReadIt(guided, printed);
   const pane = besideText(page);
-  await page.locator(".section-extent").first().waitFor();
   await page.locator(".slices").first().waitFor();
   await eventually(() => hoverFirstWord(page)).toEqual(["Today: message"]);
 
@@ -143,6 +142,8 @@ test("the note follows the section, a figure plays beside one column, and highli
   await pane.getByText("Related Work Skip").waitFor();
   await page.locator(".sheets").evaluate((sheets) => sheets.scrollTo(0, 0));
   await pane.getByText("Start here.").waitFor();
+  await useTool(page, "Whole pages");
+  await page.locator(".section-extent").first().waitFor();
   await goTo(page, "Tides");
   await pane.getByText("This copy has no section that matches").waitFor();
   expect(await page.locator(".section-extent").count()).toBe(0);

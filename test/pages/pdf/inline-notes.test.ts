@@ -132,13 +132,14 @@ test("a note sits under its paragraph, for the eye, the keyboard and a screen re
     await editor.settled();
     const area = page.locator(".area-mark").first();
     const before = (await area.boundingBox())!;
+    const topOnPage = before.y - (await topOf(sheet(page, 1)));
     await card(page, "Too short").getByRole("button", { name: "Adjust" }).press("Enter");
     await page.locator(".sheets").evaluate((sheets) => sheets.scrollBy(0, 40));
     await editor.settled();
     await drag(before.x + before.width, before.y + before.height - 40, 50, 200);
     const after = (await area.boundingBox())!;
     expect([after.x, after.width]).toEqual([expect.closeTo(before.x, -1), expect.closeTo(before.width + 50, -1)]);
-    expect(after.y).toBeCloseTo(before.y - 40, -1);
+    expect(after.y - (await topOf(sheet(page, 1)))).toBeCloseTo(topOnPage, -1);
     expect(after.height).toBeGreaterThan(before.height + 50);
     expect(await topOf(card(page, "Too short"))).toBeGreaterThan(after.y + after.height - 2);
   });

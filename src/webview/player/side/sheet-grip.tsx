@@ -1,4 +1,4 @@
-// The top edge of the sheet that opens in the card's place. Pulling it up makes the picture smaller, but never hides it.
+// The top edge of the sheet that opens in the card's place. Pulling it up shrinks the picture, but never hides it.
 import type { JSX, TargetedPointerEvent } from "preact";
 import { useRef } from "preact/hooks";
 import { IconButton } from "../../ui/button";

@@ -13,7 +13,7 @@ import { step } from "../editor/step";
 import { readAt, stageOf, untilStaged } from "../pages/guide/article-parts";
 import { ledger } from "../papers/ledger";
 import { useSession } from "./fixture";
-import { clearWorkbench, eventually, openSidebar, row, simulationBeside, unfold } from "./panels";
+import { clearWorkbench, eventually, followText, openSidebar, row, simulationBeside, unfold } from "./panels";
 import { chooseForRow } from "./planner";
 import { standInRaft } from "./picture-paper";
 import { openOverview, openPart, openRow, openSection } from "./path-bar";
@@ -69,7 +69,7 @@ test("a first visit reads Raft's guide, crosses out a sentence and judges a chan
   await reader.locator(".read-paper[aria-busy=false]").waitFor();
   await openSection(reader, "5.2");
   await reader.getByRole("switch", { name: "Rule: One vote per term" }).click();
-  await reader.locator(".beside-player").getByText("One election, two leaders").first().waitFor();
+  await reader.locator(".beside-picture").getByText("One election, two leaders").first().waitFor();
   expect(await page.locator(".part.sidebar").isVisible(), "the sidebar stays beside a PDF").toBe(true);
   await shot("paper-rule");
   await playActs(reader);
@@ -138,7 +138,7 @@ async function playActs(reader: Frame): Promise<void> {
   await press("Skip to the end");
   await pane.getByRole("region", { name: "Result" }).waitFor();
   await shot("invent-it");
-  await press("Close the simulation");
+  await followText(reader);
   await pane.waitFor({ state: "detached" });
 }
 

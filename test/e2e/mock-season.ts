@@ -19,7 +19,7 @@ const offset = 10;
 
 export const assignedReadings = shippedSeason(season).season.sessions.flatMap(({ number, readings }) =>
   readings.flatMap((reading) =>
-    reading.role === "related" ? [] : { number: number + offset, reading, title: reading.title },
+    reading.role === "related" ? [] : { number: number + offset, builtInNumber: number, reading, title: reading.title },
   ),
 );
 

@@ -1,6 +1,7 @@
 // The extension's main job, on a new installation without PDFs: each session of Summer 2021 opens from the tree, takes
 // a note, and shows a simulation from the palette beside its text. The editor keeps its default layout. The
-// last window then gets each assigned reading from a mock host.
+// last window then gets each assigned reading from a mock host, and must fit it on one screen with the tree, a note
+// and a simulation.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame, Locator, Page } from "playwright-core";
@@ -8,11 +9,12 @@ import { afterAll, describe, expect, test } from "vitest";
 import { runCommand, webviewFrame } from "../editor/drive";
 import { UNATTENDED } from "../editor/settings";
 import { useSession } from "./fixture";
-import { eventually, openSidebar, row, simulationBeside, standing } from "./panels";
+import { eventually, followText, openSidebar, row, simulationBeside, standing } from "./panels";
 import { readingNoun } from "../../src/reading/session/reading-kind";
 import { writeFiles } from "../editor/session";
 import { assignedReadings, mockSeason } from "./mock-season";
 import { openOverview, openPart, openSection } from "./path-bar";
+import { screenFaults } from "./screen-faults";
 
 const sessions = [
   { number: 1, simulation: "Stochastic Parrots" },
@@ -21,6 +23,12 @@ const sessions = [
   { number: 4, simulation: "Clocks: Lamport" },
   { number: 5, simulation: "Anti-Entropy Bandits" },
   { number: 6, simulation: "gRPC calls" },
+] as const;
+
+/** A laptop's screen zoomed in by one step, and then at its normal size. */
+const laptops = [
+  { width: 1138, height: 640 },
+  { width: 1366, height: 768 },
 ] as const;
 
 /** In pixels on the screen. */
@@ -111,8 +119,9 @@ describe.each([
   if (!hasFolder) return;
   test.each(assignedReadings)(
     "$title goes from its host to a note beside a simulation",
-    async ({ number, reading }) => {
+    async ({ number, builtInNumber, reading }) => {
       const { page, home, workspace, shot } = session();
+      await page.setViewportSize(viewport);
       if (reading === assignedReadings[0]?.reading) writeFiles(workspace, files);
       await openSidebar(page);
       await row(page, new RegExp(`^Session ${number}:`)).click();
@@ -135,26 +144,36 @@ describe.each([
       const heading = reader.locator(".textLayer span", { hasText: title! }).first();
       await heading.selectText();
       await reader.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Note" }).click();
-      await page.keyboard.type(`On ${reading.id}.`);
+      const note = `On ${reading.id}. This thought is far too long for one line, and every word of it must stay in view.`;
+      await reader.getByRole("textbox", { name: "Note on this passage" }).fill(note);
       await page.keyboard.press("ControlOrMeta+Enter");
       const notes = () =>
         readdirSync(home, { recursive: true, encoding: "utf8" })
           .filter((name) => name.endsWith(".md"))
           .map((name) => readFileSync(join(home, name), "utf8"));
-      await eventually(() => notes().find((text) => text.includes(`On ${reading.id}.`))).toContain(
-        `?id=${reading.id}&`,
-      );
-      const picture = reader.locator(".read-margin svg:has(text)").first();
+      await eventually(() => notes().find((text) => text.includes(note))).toContain(`?id=${reading.id}&`);
+      const picture = reader.locator(".beside-picture svg:has(text)").first();
       await picture.waitFor();
       await shot(`reading-${reading.id}`);
       const [pages, drawn] = [await boxOf(reader.locator(".sheets")), await boxOf(picture)];
       expect(pages.x + pages.width, "the pages' right edge").toBeLessThanOrEqual(drawn.x);
       expect(await reader.locator(".read-other-paper").count(), "warnings of another paper").toBe(0);
+
+      const { simulation } = sessions.find((each) => each.number === builtInNumber)!;
+      for (const laptop of laptops) {
+        await page.setViewportSize(laptop);
+        await runCommand(page, `Simulation: ${reading.title.startsWith("Spanner") ? "Spanner: trans" : simulation}`);
+        await simulationBeside(reader).locator("svg:has(text)").first().waitFor();
+        await eventually(() => reader.evaluate(screenFaults, note), `at ${laptop.width} px`).toEqual([]);
+        expect(await row(page, new RegExp(`^Session ${number}:`)).isVisible(), "the tree is in view").toBe(true);
+        await shot(`one-screen-${reading.id}-${laptop.width}`);
+        await followText(reader);
+      }
       if (noun !== "article") return;
 
       await openSection(reader, "RPC termination");
       await reader.getByRole("switch", { name: "Rule: The first outcome is final" }).click();
-      await reader.locator(".beside-player svg:has(text)").first().waitFor();
+      await reader.locator(".beside-picture").getByRole("button", { name: "In code" }).waitFor();
       await shot("article-switch");
       const original = await session().urlOpenedBy(() =>
         reader.getByRole("button", { name: "Open the original" }).click(),

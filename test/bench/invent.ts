@@ -2,6 +2,7 @@
 // to find each attack. Stored counterexamples are only replayed, so they are reported apart from the searches.
 import { runToEnd } from "../../src/base/generators";
 import { flawsOf } from "../../src/lab-kit/invent/design";
+import { playOutage } from "../../src/lab-kit/invent/outage";
 import { searchAttack } from "../../src/lab-kit/invent/search-attack";
 import { labs } from "../../src/labs/index";
 import { checkerOf, walkGames } from "../labs/invent";
@@ -21,6 +22,7 @@ function summary(times: readonly number[]): string {
 
 const searched: number[] = [];
 const stored: number[] = [];
+const outages: number[] = [];
 const final: number[] = [];
 for (const lab of labs.filter(({ invention }) => invention)) {
   const answer = checkerOf(lab, 1);
@@ -32,7 +34,10 @@ for (const lab of labs.filter(({ invention }) => invention)) {
     seen.add(result);
     return result;
   });
-  const rounds = [...games].length;
+  const positions = [...games];
+  const rounds = positions.length;
+  for (const { phase, design } of positions)
+    if (phase.kind === "outage") outages.push(timed(() => playOutage(lab, phase.outage, design))[1]);
   const design = flawsOf(lab).map(({ rule }) => rule.id);
   const [, seconds] = timed(() => runToEnd(searchAttack(lab, { design })));
   searched.push(...own);
@@ -41,4 +46,5 @@ for (const lab of labs.filter(({ invention }) => invention)) {
 }
 console.log(`Attacks that were searched for: ${summary(searched)} (targets: 0.2 and 2)`);
 console.log(`Stored attacks: ${summary(stored)}`);
+console.log(`Outages: ${summary(outages)}`);
 console.log(`Last searches, of the papers' designs: ${summary(final)}`);

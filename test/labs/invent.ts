@@ -1,7 +1,15 @@
 // Plays “Invent it” with every possible choice of cards.
 import { runToEnd } from "../../src/base/generators";
 import { getOrInsert } from "../../src/base/maps";
-import { designOf, challenge, type Game, newGame, tryRepair, withResult } from "../../src/lab-kit/invent/game";
+import {
+  challenge,
+  designOf,
+  endOutage,
+  type Game,
+  newGame,
+  tryRepair,
+  withResult,
+} from "../../src/lab-kit/invent/game";
 import { type AttackResult, searchAttack } from "../../src/lab-kit/invent/search-attack";
 import type { Lab } from "../../src/lab-kit/lab";
 
@@ -13,7 +21,7 @@ export const checkerOf = (lab: Lab, statesMax: number): ((game: Game) => AttackR
 };
 
 /**
- * Yields the game after each of the checker's moves, once for each design and set of beaten repairs. A beaten repair
+ * Yields the game after each attack or search, once for each design and set of beaten repairs. A beaten repair
  * of a flaw that has since been mended makes no difference, so it does not count.
  */
 export function* walkGames(lab: Lab, answer: (game: Game) => AttackResult): Generator<Game> {
@@ -21,6 +29,12 @@ export function* walkGames(lab: Lab, answer: (game: Game) => AttackResult): Gene
   const pending = [newGame];
   for (let next = pending.pop(); next; next = pending.pop()) {
     const challenged = challenge(lab, next);
+    if (challenged.phase.kind === "outage") {
+      if (!seen.has(`outage ${challenged.design.toSorted()}`)) yield challenged;
+      seen.add(`outage ${challenged.design.toSorted()}`);
+      pending.push(endOutage(challenged));
+      continue;
+    }
     const game = withResult(lab, challenged, answer(challenged));
     const repairs = game.phase.kind === "round" ? game.phase.flaw.repairs : [];
     const open = repairs.filter(({ id }) => !game.beaten.includes(id));

@@ -29,11 +29,10 @@ export interface Round {
   readonly trial?: { readonly repair: Repair; readonly isKept: boolean };
 }
 
-/** The last round, in which a design that the checker could not break meets an outage. */
+/** The last round, in which a design with no known fault meets an outage. */
 export interface OutageRound {
   readonly kind: "outage";
   readonly outage: LabOutage;
-  readonly searches: readonly AttackSearch[];
   /** The ids of the remedies that have not helped. */
   readonly failed: readonly string[];
   /** The remedy with which the outage has last been replayed. */
@@ -64,12 +63,13 @@ export const newGame: Game = { phase: { kind: "naive" }, design: [], beaten: [],
 export const designOf = (lab: Lab, { phase, design }: Game): Design =>
   phase.kind === "round" && phase.trial?.isKept ? withRepair(lab, design, phase.trial.repair) : design;
 
-/** Hands the turn to the checker. */
-export const challenge = (lab: Lab, game: Game): Game => ({
-  ...game,
-  design: designOf(lab, game),
-  phase: { kind: "searching" },
-});
+/** Starts the next attack. A design with no known fault meets the outage first, because its last search is long. */
+export function challenge(lab: Lab, game: Game): Game {
+  const design = designOf(lab, game);
+  const outage = game.pastOutage || knownFaults(lab, design).length > 0 ? undefined : lab.invention?.outage;
+  const isDue = outage !== undefined && playOutage(lab, outage, design).verdict?.isHarmful === true;
+  return { ...game, design, phase: isDue ? { kind: "outage", outage, failed: [] } : { kind: "searching" } };
+}
 
 export type SavedGame = Omit<Game, "phase">;
 
@@ -89,13 +89,13 @@ export function saveGame(lab: Lab, game: Game): SavedGame | undefined {
 /** Resumes by attacking the saved design, without any repair that the simulation no longer offers. */
 export function resumeGame(lab: Lab, saved: SavedGame | undefined): Game {
   if (!saved) return newGame;
-  return {
+  return challenge(lab, {
     phase: { kind: "searching" },
     design: repairsIn(lab, saved.design).reduce<Design>((design, repair) => withRepair(lab, design, repair), []),
     beaten: repairsIn(lab, saved.beaten).map(({ id }) => id),
     attacks: saved.attacks,
     pastOutage: saved.pastOutage,
-  };
+  });
 }
 
 const stops = (lab: Lab, attack: Attack, design: Design, repair: Repair): boolean =>
@@ -112,16 +112,9 @@ function exploitedFlaw(lab: Lab, design: Design, attack: Attack): Flaw | undefin
   return suspects.find((flaw) => flaw?.repairs.some(isCure)) ?? targeted;
 }
 
-function afterLastAttack(lab: Lab, { design, pastOutage }: Game, searches: readonly AttackSearch[]): Phase {
-  const outage = pastOutage || knownFaults(lab, design).length > 0 ? undefined : lab.invention?.outage;
-  return outage && playOutage(lab, outage, design).verdict?.isHarmful
-    ? { kind: "outage", outage, searches, failed: [] }
-    : { kind: "survived", searches };
-}
-
 export function withResult(lab: Lab, game: Game, { attack, searches }: AttackResult): Game {
   const flaw = attack && exploitedFlaw(lab, game.design, attack);
-  if (!attack || !flaw) return { ...game, phase: afterLastAttack(lab, game, searches) };
+  if (!attack || !flaw) return { ...game, phase: { kind: "survived", searches } };
   const defeated = flaw.repairs.find(({ id, proposal }) => proposal && game.design.includes(id));
   return {
     ...game,
@@ -153,12 +146,12 @@ export function tryRemedy(lab: Lab, game: Game, remedy: LabRemedy): Game {
   return { ...game, phase: { ...phase, failed, trial: { remedy, isKept } } };
 }
 
-/** Ends the game, with the remedy that has just helped, if any. */
+/** Keeps the remedy that has just helped, if any, and hands the turn to the checker. */
 export function endOutage(game: Game): Game {
   const { phase } = game;
   if (phase.kind !== "outage") return game;
   const pastOutage = phase.trial?.isKept ? { remedy: phase.trial.remedy.id } : {};
-  return { ...game, pastOutage, phase: { kind: "survived", searches: phase.searches } };
+  return { ...game, pastOutage, phase: { kind: "searching" } };
 }
 
 export const keptRemedy = (lab: Lab, { pastOutage }: Game): LabRemedy | undefined =>

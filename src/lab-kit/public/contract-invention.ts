@@ -65,6 +65,6 @@ export interface Invention<T extends Types> {
   readonly flaws: { readonly [K in RuleOf<T>]?: DesignFlaw<T> };
   /** Apply to every round, such as a setting that chooses the drawing. */
   readonly settings?: Values<T>;
-  /** Played against the design once the checker finds no further attack. */
+  /** Played against the design once every flaw has a sound repair. */
   readonly outage?: Outage<T>;
 }

@@ -66,7 +66,7 @@ describe.each(testedLabs.filter(({ invention }) => invention))("inventing $id", 
   });
 
   it("congratulates every design that survives, and none that has a known counterexample", () => {
-    const survivors = games.map(endOutage).filter(({ phase }) => phase.kind === "survived");
+    const survivors = games.filter(({ phase }) => phase.kind === "survived");
     const combinations = flaws.reduce(
       (count, flaw) => count * flaw.repairs.filter(({ id }) => !wrong.includes(id)).length,
       1,
@@ -84,7 +84,9 @@ describe.each(testedLabs.filter(({ invention }) => invention))("inventing $id", 
 
   it.runIf(lab.id in remedies)("meets every safe design with an outage, which only the right remedy ends", () => {
     const outage = lab.invention!.outage!;
-    for (const game of games.filter(({ phase }) => phase.kind !== "round")) {
+    const inPhase = (kind: string) => games.filter(({ phase }) => phase.kind === kind);
+    expect(inPhase("outage")).toHaveLength(inPhase("survived").length);
+    for (const game of inPhase("outage")) {
       const played = playOutage(lab, outage, game.design);
       const shown = showOutage(played);
       expect([game.phase.kind, isInvented(lab, game), resultOf(shown).tone], `${game.design}`).toEqual([
@@ -99,8 +101,8 @@ describe.each(testedLabs.filter(({ invention }) => invention))("inventing $id", 
       const ends = outage.remedies.map((remedy) => endOutage(tryRemedy(lab, game, remedy)));
       expect(ends.flatMap((end) => keptRemedy(lab, end)?.id ?? [])).toEqual(remedies[lab.id]);
       for (const end of [endOutage(game), ...ends]) {
-        const resumed = withResult(lab, resumeGame(lab, saveGame(lab, end)), { attack: undefined, searches: [] });
-        expect([isInvented(lab, resumed), keptRemedy(lab, resumed)]).toEqual([true, keptRemedy(lab, end)]);
+        const resumed = resumeGame(lab, saveGame(lab, end));
+        expect([resumed.phase.kind, keptRemedy(lab, resumed)]).toEqual(["searching", keptRemedy(lab, end)]);
       }
     }
   });
@@ -109,7 +111,7 @@ describe.each(testedLabs.filter(({ invention }) => invention))("inventing $id", 
     expect(new Set(roundsIn(games).map(([, { attack }]) => attack.setup.parameters["shows"]))).toEqual(
       new Set(["ring"]),
     );
-    expect(games.flatMap(({ phase }) => (phase.kind === "outage" ? phase.searches.length : []))).toEqual([1, 1, 1]);
+    expect(games.flatMap(({ phase }) => (phase.kind === "survived" ? phase.searches.length : []))).toEqual([1, 1, 1]);
   });
 
   it("attacks the very design that the user has, briefly, and ends with a victim", () => {

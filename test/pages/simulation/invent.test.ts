@@ -4,6 +4,7 @@ import { expectVisibleFocus, keysTo } from "../../e2e/keys";
 import { eventually, setSpeed } from "../../e2e/panels";
 import { complaints, runAxe } from "../../editor/axe";
 import { openLab } from "../lab-page";
+import { openSession, shipped } from "../session-page";
 
 test("Paxos can be invented by keyboard, by way of two wrong repairs and another act", async () => {
   const lab = await openLab("lab=paxos&goal", { width: 500, height: 580 });
@@ -58,15 +59,13 @@ test("Paxos can be invented by keyboard, by way of two wrong repairs and another
   await press("Choose another repair");
   await watch("Forget replies");
 
-  await press("Attack it again");
+  await watch("Attack it again");
+  expect(await result.textContent()).toContain("nothing is chosen");
+  await press("Check my design");
   await press("Cancel");
   await eventually(() => tray.textContent()).toContain("The checker has stopped.");
   await press("Attack my design");
-  await button("Skip to the end").waitFor({ timeout: 120_000 });
-  await press("Skip to the end");
-  await eventually(() => result.textContent()).toContain("nothing is chosen");
-  await press("See your design");
-  await lab.getByRole("heading", { name: "You have invented Paxos." }).waitFor();
+  await lab.getByRole("heading", { name: "You have invented Paxos." }).waitFor({ timeout: 120_000 });
   const ending = await lab.getByRole("region", { name: "Your design" }).textContent();
   expect(ending).toMatch(
     /5 attacks led you to 4 rules.*quorums of any two ballots.*§2\.1.*can duel.*This is not a proof/,
@@ -109,4 +108,11 @@ test("an attack obeys the player's keys and speed", async () => {
   await button("Replay").click();
   await eventually(position).toBe("1");
   expect(await lab.getByRole("region", { name: "Result" }).isVisible()).toBe(true);
+});
+
+test("a guide's link opens the game beside the text", async () => {
+  const { page } = await openSession(shipped(2), { viewport: { width: 1000, height: 600 } });
+  await page.getByRole("link", { name: "invent Paxos" }).click();
+  await page.getByRole("button", { name: "Attack my design" }).waitFor();
+  expect(await page.getByRole("button", { name: "Invent it" }).getAttribute("aria-current")).toBe("step");
 });

@@ -76,9 +76,9 @@ it.each([
 });
 
 it("skips an outage that does the design no harm", () => {
-  const lastPhase = (isHarmful: boolean) => {
+  const isPlayed = (isHarmful: boolean) => {
     const lab = withOutage(`moves: [], verdict: () => ({ text: "Stuck.", isHarmful: ${isHarmful} })`);
-    return [...walkGames(lab, checkerOf(lab, 1000))].at(-1)?.phase.kind;
+    return [...walkGames(lab, checkerOf(lab, 1000))].some(({ phase }) => phase.kind === "outage");
   };
-  expect([true, false].map(lastPhase)).toEqual(["outage", "survived"]);
+  expect([true, false].map(isPlayed)).toEqual([true, false]);
 });

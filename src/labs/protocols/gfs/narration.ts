@@ -148,8 +148,7 @@ export const narration: Narration<GfsTypes> = {
     ] ?? "wait for confirmations",
   expired: (timer, step) => {
     const { self, before, after } = step;
-    if (timer === "retry")
-      return `${self} times out and starts attempt ${triesOf(after.attempt)} by asking the master again.`;
+    if (timer === "retry") return `${self} times out and starts another attempt by asking the master again.`;
     if (timer === "scan") return `No answer arrives in time.${describeScan(step)}`;
     if (timer === "log") return `The master sends version ${after.version} to ${receivers("NewVersion", step)}.`;
     if (timer === "cache") return `${self}'s cached locations expire.`;

@@ -64,9 +64,10 @@ export function AttackTail(props: AccountProps): JSX.Element {
   return hasEnded && cursor === showing.clip.to ? <Result {...props} /> : <AccountTail {...accountOf(props)} />;
 }
 
-function titleOf({ phase, attacks }: Game): string {
+function titleOf({ phase, attacks, pastOutage }: Game): string {
   if (attacks === 0) return "You against the checker";
   if (phase.kind === "outage") return phase.trial ? "The last attack, against your repair" : "The last attack";
+  if (pastOutage && phase.kind === "searching") return "The last attack";
   const isTrial = phase.kind !== "round" || phase.trial !== undefined;
   return isTrial ? `Attack ${attacks}, against your repair` : `Attack ${attacks}`;
 }

@@ -142,7 +142,7 @@ function RoundTray(props: RoundProps): JSX.Element {
   );
 }
 
-/** The last round. It offers the remedies until one helps or none is left, and then leads to the finished design. */
+/** The last round. It offers the remedies until one helps or none is left, and then leads to the last search. */
 function OutageTray(props: TrayProps & { readonly round: OutageRound }): JSX.Element {
   const { lab, game, setGame, round, presenter, hasEnded, skip } = props;
   const { outage, trial, failed } = round;
@@ -154,14 +154,14 @@ function OutageTray(props: TrayProps & { readonly round: OutageRound }): JSX.Ele
   );
   const name = trial && quoted(trial.remedy, presenter);
   if (!hasEnded) {
-    const title = trial ? `The same attack, against ${name}…` : "Your design looks safe. But does it keep working?";
+    const title = trial ? `The same attack, against ${name}…` : "Now an attack on availability.";
     return banner(
       title,
       trial?.remedy.text ?? outage.premise,
       <Action label="Skip to the end" press={skip} isMain={false} />,
     );
   }
-  const finish = <Action label="See your design" press={() => setGame(endOutage(game))} />;
+  const finish = <Action label="Check my design" press={() => setGame(endOutage(game))} />;
   if (trial?.isKept) return banner(`${name} gets through.`, trial.remedy.reason, finish);
   if (failed.length === outage.remedies.length) return banner(outage.title, outage.lesson, finish);
   if (trial && explained !== round)

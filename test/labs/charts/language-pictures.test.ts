@@ -99,7 +99,7 @@ it.each([0.3, 1])(
     const { data, texts, settings, headline } = openPicture<Completions>("parrots/sharper", { temperature });
     // The training text's bar has one more label.
     const tiles = texts.filter((text) => text === "she").length - 1;
-    expect(headline).toContain(`The model says it ${tiles} times in 100`);
+    expect(headline).toContain(`In this sample, the model says it ${tiles} times in 100`);
     expect(Math.abs(tiles - evaluateStudy(parrots, "she", settings))).toBeLessThan(6);
     expect((100 * data.training.she) / data.training.all).toBeCloseTo(
       evaluateStudy(parrots, "she", { ...settings, temperature: 1 }),

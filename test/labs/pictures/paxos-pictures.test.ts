@@ -28,7 +28,7 @@ test("Paxos carries an earlier vote into the next proposal", () => {
   expect(boardAt(paxos, "b3-bites", "b3-bites", -1).callout).toBeUndefined();
   const { mark, callout, arrows } = boardAt(paxos, "b3-bites", "b3-bites");
   expect(callout).toMatchObject({
-    title: "A new leader adopts the earlier vote",
+    title: "Δ adopts the earlier vote",
     text: "Δ hears of a vote for α, so it drops β.",
   });
   expect(mark("reply 4 Δ Δ")).toMatchObject({ text: "wants\u00a0β", state: "discarded" });

@@ -2,7 +2,16 @@
 import { isObject } from "../base/json";
 
 /** Returns any state that needs no conversion unchanged. */
-export const migratePanelState = (state: unknown): unknown => withPane(withPapers(state));
+export const migratePanelState = (state: unknown): unknown => withPane(withMarginTurns(withPapers(state)));
+
+/** The pane has room for one run, so the turns in the papers' margins are also listed for the page to store. */
+function withMarginTurns(state: unknown): unknown {
+  if (!isObject(state) || !isObject(state["papers"])) return state;
+  const marginTurns = Object.values(state["papers"]).flatMap(
+    (paper) => fieldOf(fieldOf(paper, "playing"), "turn") ?? [],
+  );
+  return marginTurns.length > 0 ? { ...state, marginTurns } : state;
+}
 
 /** Earlier releases saved a simulation beside the text, which stays on screen, and one in each paper's margin. */
 function withPane(state: unknown): unknown {

@@ -96,6 +96,8 @@ export const savedLabSchema = z.extend(savedRun, {
   compared: z.optional(z.union([z.object({ branch: z.int() }), z.object({ before: savedRun })])),
   /** A Unix time in milliseconds. The page and the host each keep a copy, and the later one wins. */
   keptAt: z.optional(z.number()),
+  /** The id of the run in a session's pane, by which the page recognises the host's copy as its own. */
+  runId: z.optional(z.number()),
   /** Set if “Invent it” is on screen. */
   isInventing: z.optional(z.boolean()),
   game: z.optional(

@@ -19,7 +19,7 @@ interface BesideProps {
 }
 
 /** It is positioned against the window, so no ancestor within the screen may be a CSS container. */
-export function Beside({ pane, passage, heading, action, words, children }: BesideProps): JSX.Element | null {
+export function Beside({ pane, passage, heading, action, words, children }: BesideProps): JSX.Element {
   const state = useStore(pane.store);
   const root = useRef<HTMLElement>(null);
   const current = useRef(passage.id);
@@ -32,26 +32,28 @@ export function Beside({ pane, passage, heading, action, words, children }: Besi
     root.current?.scrollTo(0, 0);
   });
   useLayoutEffect(() => () => pane.leave(current.current), []);
-  if (showsRun(state)) {
-    const label = offerLabel(state, passage);
-    return label === undefined ? null : (
-      <Button variant="primary" class="picture-offer" onClick={pane.follow}>
-        {label}
-      </Button>
-    );
-  }
+  const isCovered = showsRun(state);
+  const label = offerLabel(state, passage);
+  // Covered words stay in the document, for printing. The picture goes, so that nothing plays unseen.
   return (
-    <section class="beside" aria-label="Beside the text" tabIndex={0} ref={root}>
-      {heading && (
-        <header class="beside-heading">
-          <h2>{heading}</h2>
-          {action}
-        </header>
+    <>
+      {label !== undefined && (
+        <Button variant="primary" class="picture-offer" onClick={pane.follow}>
+          {label}
+        </Button>
       )}
-      {words && <div class="beside-words">{words}</div>}
-      <div class="beside-picture">
-        <HandoverContext.Provider value={pane}>{children}</HandoverContext.Provider>
-      </div>
-    </section>
+      <section class="beside" aria-label="Beside the text" tabIndex={0} ref={root}>
+        {heading && (
+          <header class="beside-heading">
+            <h2>{heading}</h2>
+            {action}
+          </header>
+        )}
+        {words && <div class="beside-words">{words}</div>}
+        <div class="beside-picture">
+          <HandoverContext.Provider value={pane}>{!isCovered && children}</HandoverContext.Provider>
+        </div>
+      </section>
+    </>
   );
 }

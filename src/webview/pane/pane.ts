@@ -81,8 +81,14 @@ export class Pane implements HandoverPort {
     this.#request({ kind: "linked", run: { ...this.#begin(target), proposal } });
   }
 
+  /** Continues one of the reader's stored runs. */
+  reopen(id: number, target: LabTarget): void {
+    this.#request({ kind: "reopened", run: { ...this.#begin(target), id } });
+  }
+
   restore(saved: SavedLab): void {
-    this.store.dispatch({ kind: "restored", run: { ...this.#begin({ lab: saved.setup.lab }), saved } });
+    const run = this.#begin({ lab: saved.setup.lab, casts: saved.casts });
+    this.store.dispatch({ kind: "restored", run: { ...run, id: saved.runId ?? run.id, saved } });
   }
 
   /** Switches a rule of the run on screen. Returns false if there is no such run. */

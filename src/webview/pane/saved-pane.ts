@@ -11,6 +11,7 @@ export const savedPaneSchema = z.object({
     target: labTarget,
     saved: z.optional(savedLabSchema),
     title: text,
+    proposal: text,
     from: z.optional(z.object({ id: z.string(), name: text, title: text, vocabulary: text })),
   }),
   isShown: z.boolean(),

@@ -46,7 +46,7 @@ export type PaneEvent =
   | { readonly kind: "taken" | "touched"; readonly run: Run }
   /** A command has named a simulation that is not pictured. */
   | { readonly kind: "named"; readonly run: Run; readonly isOfSession: boolean }
-  | { readonly kind: "linked" | "restored"; readonly run: Run }
+  | { readonly kind: "linked" | "reopened" | "restored"; readonly run: Run }
   | { readonly kind: "left"; readonly passage: string }
   | { readonly kind: "followed" | "pinned" }
   | { readonly kind: "resized"; readonly isWide: boolean }
@@ -90,9 +90,13 @@ export function update(state: PaneState, event: PaneEvent): PaneState {
     }
     case "linked":
       return pinned(event.run, isWide(state));
-    case "restored":
+    case "reopened":
+      return pinned(run?.id === event.run.id ? run : event.run);
+    case "restored": {
       if (showsRun(state)) return state;
-      return pinned(run && deepEqual(run.saved, event.run.saved) ? run : event.run);
+      const isUpToDate = run?.id === event.run.id && (run.saved?.keptAt ?? 0) >= (event.run.saved?.keptAt ?? 0);
+      return pinned(isUpToDate ? run : event.run);
+    }
     case "left":
       return state.kind === "trying" && state.at === event.passage ? { kind: "following", kept: run } : state;
     case "followed":
@@ -113,5 +117,5 @@ export function update(state: PaneState, event: PaneEvent): PaneState {
 /** Returns the label of the button with which a passage offers its picture, if a run from elsewhere hides it. */
 export function offerLabel(state: PaneState, { id, title }: Passage): string | undefined {
   if (state.kind === "following" || !title) return undefined;
-  return state.run.from?.id === id && state.run.from.title === title ? undefined : `Show “${title}”`;
+  return state.run.from?.id === id ? undefined : `Show “${title}”`;
 }

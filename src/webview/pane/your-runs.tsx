@@ -19,9 +19,9 @@ export function YourRuns({ pane, progress }: Props): JSX.Element | null {
     <section class="your-runs">
       <h2>Your runs</h2>
       <ul>
-        {runs.map(({ key, title, target }) => (
-          <li key={key} class="path-meta">
-            <Button variant="link" onClick={() => pane.openLink(target)}>
+        {runs.map(({ id, title, target }) => (
+          <li key={id} class="path-meta">
+            <Button variant="link" onClick={() => pane.reopen(id, target)}>
               {title}
             </Button>{" "}
             {formatCount(countMoves(target), "move")}

@@ -100,7 +100,7 @@ test("a rule is found, crossed out and replaced by another", async () => {
       await besideText(page).getByRole("slider").press("End");
       await page.locator(".stage-headline.failure").waitFor();
       await takeControls(page);
-      await player.getByText("Make it fail").first().waitFor();
+      await player.getByText("Make this happen by hand").first().waitFor();
       await setSpeed(page, 0.1);
       await player.getByRole("button", { name: "Play", exact: true }).click();
       await player.getByRole("button", { name: /^Node S2/ }).press("Shift+Enter");

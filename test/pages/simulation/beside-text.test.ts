@@ -1,15 +1,16 @@
 // A simulation that is opened while a session is showing.
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually, nodes, showYourRun, simulationBeside, standing, takeControls } from "../../e2e/panels";
+import { eventually, followText, nodes, showYourRun, simulationBeside, standing, takeControls } from "../../e2e/panels";
 import { openPart, openPoint } from "../../e2e/path-bar";
 import { runAxe } from "../../editor/axe";
 import { takePicture } from "../../editor/picture";
 import { step } from "../../editor/step";
 import { readAt, stageOf, untilStaged } from "../guide/article-parts";
 import { startEditor } from "../joined";
-import { printed } from "../paper-parts";
+import { besideText, printed } from "../paper-parts";
 import { openReadIt, openSession, shipped } from "../session-page";
+import { storedRuns } from "../../../src/webview/pane/stored-runs";
 
 /** The page of a 1280×720 editor with its sidebar open. */
 const viewport = { width: 932, height: 623 };
@@ -92,7 +93,10 @@ test("a pinned run stays beside the guide, until the reader follows the text", a
   await step("it has its name, goals and rules", async () => {
     await pane.getByRole("heading", { name: "Paxos: the Synod", level: 2 }).waitFor();
     await pane.getByRole("button", { name: "Break it" }).click();
-    await pane.getByRole("list", { name: "Goals" }).waitFor();
+    await pane
+      .getByRole("button", { name: /^Goals/ })
+      .first()
+      .waitFor();
     await takePicture(page, "beside-guide");
     await pane.getByRole("button", { name: "Rules" }).click();
     await pane.getByRole("switch").first().waitFor();
@@ -227,6 +231,31 @@ test("it keeps the focus during a meeting, and Escape closes it and leaves the m
   await page.keyboard.press("Escape");
   await simulationBeside(page).waitFor({ state: "detached" });
   expect(await meeting.isVisible()).toBe(true);
+});
+
+test("a move is stored at once, and another tab's run does not replace it after a reload", async () => {
+  const { page, window, editor, entry } = await openSession(shipped(2), { viewport });
+  await window.inHost(() => window.execute("idsrg.runSimulation.raft"));
+  await page.getByRole("button", { name: /^Node S3/ }).click();
+  await eventually(() => storedRuns(window.services.paperProgress.pathIn(entry)).length).toBe(1);
+  const other = { ...window.services.progress.lab!, runId: 1, cursor: 0, turn: undefined, keptAt: Date.now() + 1e6 };
+  await followText(page);
+  await editor.settled();
+  await window.reload();
+  await window.inHost(({ progress }) => progress.ran(other));
+  await showYourRun(window.page);
+  await window.page.getByRole("button", { name: /^Node S3, down/ }).waitFor();
+});
+
+test("without its PDF, the pane follows our notes on the paper's sections", async () => {
+  const { page } = await openReadIt(shipped(3), undefined, { viewport });
+  await page.locator(".plan-chart").waitFor();
+  await page.locator(".plan-notes h3", { hasText: "§5.5" }).evaluate((heading) => {
+    heading.closest(".split-text")!.scrollBy(0, heading.getBoundingClientRect().top - 180);
+  });
+  await besideText(page).locator("svg.scene").waitFor();
+  await takeControls(page);
+  await page.getByText("Began at §5.5").waitFor();
 });
 
 test("without a session it has a tab of its own", async () => {

@@ -47,6 +47,12 @@ test.each<[string, PaneState, PaneEvent, PaneState]>([
   ["any other is pinned", following(), named(raft, false), pinned(raft)],
   ["without a passage, every run is pinned", following(), named(nowhere), pinned(nowhere)],
   ["a link is pinned", trying(mine), { kind: "linked", run: again }, pinned(again)],
+  [
+    "a stored run that is also kept resumes",
+    following(mine),
+    { kind: "reopened", run: { id: 1, target } },
+    pinned(mine),
+  ],
   ["reading on keeps the run", trying(mine), { kind: "left", passage: "here" }, following(mine)],
   ["leaving another passage changes nothing", trying(mine), { kind: "left", passage: "later" }, trying(mine)],
   ["a pinned run stays", pinned(mine), { kind: "left", passage: "here" }, pinned(mine)],
@@ -87,6 +93,7 @@ test("an earlier release's simulation is pinned, and the run in a paper's margin
     two: { playing: { target, turn: { ...target, turn } } },
   };
   expect(restore({ papers, reading: "two" })).toEqual(following({ id: 0, target: { ...target, turn } }));
+  expect(parseSavedState({ ...tab, papers })?.marginTurns).toEqual([{ ...target, turn }]);
   expect(restore({ papers })).toEqual(following({ id: 0, target: ruleOff.target }));
 });
 

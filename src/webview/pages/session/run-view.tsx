@@ -7,7 +7,7 @@ import { type labCoreContract, type labEditorContract, labHostContract } from ".
 import { type RpcCall, RpcPeer } from "../../../wire/rpc";
 import type { LabTarget, SavedLab } from "../../../wire/run";
 import type { UserLabCode } from "../../../wire/user-lab-code";
-import type { Run } from "../../pane/state";
+import { countMoves, type Run } from "../../pane/state";
 import { withStoredRun } from "../../pane/stored-runs";
 import { guessStore } from "../../path/proposals/guesses";
 import type { HostConnection } from "../../platform/connection";
@@ -51,18 +51,26 @@ export function RunView(props: RunProps): JSX.Element {
   const observe = useMemo(() => observeRun(run, session), []);
   const { actions } = page;
   const { screen } = useStore(page.store);
+  const store = (): void => {
+    const link = actions.run.linked();
+    if (link && countMoves(link) > 0)
+      updateProgress((before) => withStoredRun(before, latest.current, { ...link, casts }));
+  };
+  // A tab may be closed without warning, so each move is stored at once.
+  useLayoutEffect(store, [countMoves(run.saved)]);
   useLayoutEffect(() => {
+    addEventListener("pagehide", actions.run.save);
     void actions.start(run.saved ? { lab } : run.target);
     const unsubscribe = userLabEvents.subscribe(() => {
       if (userLabEvents.state?.lab === lab) handleUserLabEvent(actions, userLabEvents.state);
     });
     return () => {
       unsubscribe();
+      removeEventListener("pagehide", actions.run.save);
       actions.run.save();
       pane.protocol.dispatch(undefined);
       report(undefined);
-      const link = actions.run.linked();
-      if (link) updateProgress((before) => withStoredRun(before, latest.current, { ...link, casts }));
+      store();
     };
   }, []);
   // Only a website's URL follows the run.
@@ -102,7 +110,7 @@ function handleUserLabEvent(actions: Actions, event: UserLabEvent): void {
 
 function createPage(props: RunProps) {
   const store = createStore(initialState, update);
-  const actions = createActions(store, relayedHost(props));
+  const actions = createActions(store, { ...relayedHost(props), runId: props.run.id });
   const sharing = props.isPublic ? { ...actions.sharing, notesHere: () => Promise.resolve([]) } : actions.sharing;
   return { store, actions: { ...actions, sharing } };
 }

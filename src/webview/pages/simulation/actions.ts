@@ -16,7 +16,10 @@ import type { PlayerState } from "../../player/state/player-state";
 import { fallbackScreen, restoredScreen, screenAt } from "./opening";
 import type { PageEvent, SimulationScreen, State } from "./state";
 
-type Host = HostConnection<typeof labCoreContract, typeof labEditorContract>;
+type Host = HostConnection<typeof labCoreContract, typeof labEditorContract> & {
+  /** Set in a session's pane. */
+  readonly runId?: number;
+};
 
 export type Actions = ReturnType<typeof createActions>;
 
@@ -54,11 +57,11 @@ export function createActions(store: Store<State, PageEvent>, host: Host) {
   // Nothing is shown until the host has said which saved state is newer, so restoring cannot undo a user's action.
   const start = async (requested: LabTarget | undefined): Promise<void> => {
     const pageState = savedLabSchema.safeParse(host.savedState).data;
-    const kept = pageState ? (pageState.keptAt ?? 0) : null;
-    // A run that was saved since the page loaded is the latest, and the host's copy may be another tab's.
-    const ready = await call("ready", { kept: requested && (kept ?? 0) > performance.timeOrigin ? null : kept });
+    const ready = await call("ready", { kept: pageState ? (pageState.keptAt ?? 0) : null });
     const target = requested ?? ready.target;
-    const newer = ready.saved ?? pageState;
+    // The host has one copy for all tabs.
+    const isOwnCopy = host.runId === undefined || ready.saved?.runId === host.runId;
+    const newer = (isOwnCopy && ready.saved) || pageState;
     if (newer) enqueue(() => restoredScreen(newer).then(open));
     // A link may have been followed while the panel was hidden. Restore first, then follow it.
     if (target) show(target);
@@ -98,7 +101,7 @@ const isShown = ({ screen }: State, target: LabTarget): boolean =>
   "target" in screen && screen.target.lab === target.lab && namesOnlyLab(target);
 
 /** Follows the run on screen, and serialises it only on demand. */
-function trackRun(store: Store<State, PageEvent>, { call, saveState }: Host) {
+function trackRun(store: Store<State, PageEvent>, { call, saveState, runId }: Host) {
   let run: { readonly saved: () => SavedLab; readonly linked: () => LabTarget } | undefined;
   let isDirty = false;
   // The editor may persist a webview's state seconds late, so the host gets a copy.
@@ -106,7 +109,7 @@ function trackRun(store: Store<State, PageEvent>, { call, saveState }: Host) {
     if (!run || !isDirty) return;
     const { screen } = store.state;
     const casts = "target" in screen ? screen.target.casts : undefined;
-    const state = { ...run.saved(), ...(casts && { casts }), keptAt: Date.now() };
+    const state = { ...run.saved(), ...(casts && { casts }), runId, keptAt: Date.now() };
     isDirty = false;
     saveState(state);
     call("place", state).catch(warn);

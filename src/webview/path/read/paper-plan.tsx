@@ -1,6 +1,6 @@
 // "The paper" without its PDF: the ways to get it, and the guide's note and the reader's own on each section.
 import type { JSX } from "preact";
-import { useLayoutEffect, useRef } from "preact/hooks";
+import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { sum } from "../../../base/numbers";
 import { capitalise } from "../../../base/text";
 import { withCurlyQuotes } from "../../../reading/markdown/escape";
@@ -10,12 +10,15 @@ import { formatMinutes, type PathReading, type ReadStep } from "../../../reading
 import type { PaperController } from "../../pdf/paper-controller";
 import { Frame } from "../../stage/frame";
 import { Beside } from "../../pane/beside";
-import { OpeningScene } from "../path-scene";
+import { OpeningScene, PathScene } from "../path-scene";
 import { rendered, type StepProps } from "../step-props";
 import { Alternatives } from "./alternatives";
 import { GetPaper } from "./get-paper";
 import { NoteList } from "./note-list";
 import { SectionNotes } from "./section-notes";
+import { READING_LINE } from "../../guide/reading-position";
+import { sceneOfStep, useTitledScene } from "./section-scene";
+import { sectionName } from "./step-facts";
 
 type Props = StepProps<ReadStep> & { readonly reading: PathReading; readonly paper: PaperController | undefined };
 
@@ -33,12 +36,20 @@ export function PaperPlan(props: Props): JSX.Element {
   }, [citation]);
   const shading = shadingIf(reading.isPrivate);
   const hasNotes = steps.some(({ html }) => html !== "");
-  const stage = hasNotes
+  const [reached, setReached] = useState(-1);
+  const section = steps[reached];
+  const scene = useTitledScene(useMemo(() => section && sceneOfStep(path.scenes, reading, section), [section?.id]));
+  const passage =
+    section && scene
+      ? { id: section.id, name: sectionName(section), title: scene.headline }
+      : { id: `plan:${reading.id}`, title: hasNotes ? "Reading plan" : reading.name };
+  const overview = hasNotes
     ? steps.length > 1 && <PlanChart {...reading} />
     : reading.picture && <OpeningScene {...{ path, host }} reading={reading.id} />;
+  const stage = scene ? <PathScene {...{ path, host, scene }} isStill /> : overview;
   return (
     <div class="paper-plan">
-      <div class="split-text">
+      <div class="split-text" onScroll={({ currentTarget }) => setReached(sectionAtLine(currentTarget))}>
         <p class="eyebrow" {...shading}>
           {[shortAuthors(authors), year].filter(Boolean).join(", ")}
         </p>
@@ -72,16 +83,19 @@ export function PaperPlan(props: Props): JSX.Element {
         )}
       </div>
       {stage && (
-        <Beside
-          pane={host.pane}
-          passage={{ id: `plan:${reading.id}`, title: hasNotes ? "Reading plan" : reading.name }}
-        >
+        <Beside pane={host.pane} passage={{ ...passage, reading: reading.id }}>
           {stage}
         </Beside>
       )}
     </div>
   );
 }
+
+/** Returns the index of the section that is being read, or -1 above the first. */
+const sectionAtLine = (text: HTMLElement): number =>
+  [...text.querySelectorAll(".plan-notes > ol > li")].findLastIndex(
+    (item) => item.getBoundingClientRect().top <= text.clientHeight * READING_LINE,
+  );
 
 const nameOf = ({ number, title, name }: ReadStep): string => capitalise(title ?? (number ? "" : name));
 const headingOf = (step: ReadStep): string =>

@@ -1,6 +1,6 @@
 // Chooses the picture beside a section of the paper, and follows the page within that section.
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
-import type { ReadStep } from "../../../reading/path/path";
+import type { PathReading, ReadStep } from "../../../reading/path/path";
 import { labOf, type Scene, sceneOfRun, standsAlone } from "../../../reading/scenes/scene";
 import type { LabReference } from "../../../reading/session/session";
 import type { PaperController } from "../../pdf/paper-controller";
@@ -54,6 +54,20 @@ function sceneOfPassage(scenes: readonly Scene[], { passages = [] }: ReadStep): 
   return undefined;
 }
 
+/** `related` is the id of the simulation to show for a section that names none. */
+export function sceneOfStep(
+  scenes: readonly Scene[],
+  reading: PathReading,
+  step: ReadStep,
+  related?: string | null,
+): Scene | undefined {
+  if (step.hasNoPicture) return undefined;
+  const target = step.lab ?? (related ? { lab: related } : undefined);
+  const own = target ? sceneOfTarget(scenes, target) : sceneOfPassage(scenes, step);
+  const isFirst = step.html !== "" && step.id === reading.steps[0]?.id;
+  return own ?? (isFirst ? openingSceneOf(scenes, reading.id) : undefined);
+}
+
 /** Returns the first rule whose sentence is on screen and which the guide has a scene for. */
 function useVisibleRule(paper: PaperController, scenes: readonly Scene[]): LocatedRule | undefined {
   const { rules, content, extent } = paper.state;
@@ -81,22 +95,21 @@ function useChosenScene({ paper, path: { scenes }, step, reading }: PaperProps):
   return useMemo(() => {
     const ofRule = rule && sceneOfRule(scenes, rule);
     if (ofRule) return { scene: ofRule, rule };
-    if (step.hasNoPicture) return undefined;
-    const target = step.lab ?? (related ? { lab: related } : undefined);
-    const own = target ? sceneOfTarget(scenes, target) : sceneOfPassage(scenes, step);
-    const isFirst = step.html !== "" && step.id === reading.steps[0]?.id;
-    const scene = own ?? (isFirst ? openingSceneOf(scenes, reading.id) : undefined);
+    const scene = sceneOfStep(scenes, reading, step, related);
     return scene && { scene };
   }, [rule, step.id, related]);
 }
 
-/** A scene without a headline gets its scenario's title. */
 export function useSectionScene(props: PaperProps): Scene | undefined {
   const { scene, rule } = useChosenScene(props) ?? {};
+  return useTitledScene(scene, rule && !hasSwitchedRule.get() ? "Switch off the blue sentence, and watch again." : "");
+}
+
+/** A scene without a headline gets its scenario's title. */
+export function useTitledScene(scene: Scene | undefined, detail = ""): Scene | undefined {
   const id = scene && labOf(scene.cue);
   const { value: lab } = useLoaded(async () => (id === undefined ? undefined : loadLab(id)), id);
   const target = scene?.cue.kind === "run" ? scene.cue.target : undefined;
   const headline = scene?.headline || (target ? titleOf(lab, withScenario(lab, target)) : "");
-  const detail = rule && !hasSwitchedRule.get() ? "Switch off the blue sentence, and watch again." : "";
   return useMemo(() => scene && { ...scene, headline, detail }, [scene, headline, detail]);
 }

@@ -6,6 +6,7 @@ import { type Store, watch } from "../../../platform/store";
 import type { Actions } from "../actions";
 import type { SavedState } from "../saved-state";
 import type { PageEvent, State } from "../state";
+import { withStoredRun } from "../../../pane/stored-runs";
 
 /** Returns a reader who was in a lesson, or in the article, to that place in the guide. */
 export function migrateRestoredPlace(
@@ -15,6 +16,8 @@ export function migrateRestoredPlace(
   saved: SavedState | undefined,
 ): void {
   const { progress, place, fullPath, screen } = store.state;
+  for (const [index, target] of (saved?.marginTurns ?? []).entries())
+    actions.updateProgress((before) => withStoredRun(before, { id: Date.now() + index, target }, target));
   // Such a paper used to have a page of notes, on which one may have been left open.
   if (fullPath.isBarePaper) actions.notes.saveAll();
   const at = progress?.at ?? guideStep.id;

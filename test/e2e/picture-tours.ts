@@ -98,6 +98,7 @@ async function* pdf(setup: Setup): Stops {
   const { page, folder, browser } = setup;
   writeFiles(folder, { "stand-in.pdf": await standInPaper(browser, "sessions/classics/3-dynamo.md") });
   await setTheme(page, "Light Modern");
+  await clickRow(page, "My papers");
   await clickRow(page, "Open a PDF");
   await chooseFile(setup, "stand-in.pdf");
   const paper = await webviewFrame(page, ".read-paper");

@@ -72,6 +72,7 @@ export interface StepProps<Step extends PathStep> {
   readonly notes: readonly Note[];
   /** The id of the point, note on a point or step that a link has opened, or `askKey()` if the reader wants to ask. */
   readonly openQuestion?: string | undefined;
+  readonly selectedPoint?: string | undefined;
   readonly citation?: CitedStep | undefined;
   readonly host: PathHost;
   readonly setForward: SetForward;

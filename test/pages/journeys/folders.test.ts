@@ -49,7 +49,7 @@ test("a reader starts Raft in one folder, and continues in two windows on anothe
 
   await step("the brief is exported with its picture and the reader's answer", async () => {
     await openPart(one, "Notes");
-    await one.locator(".brief-picture svg").first().waitFor();
+    await one.locator(".brief-printed svg").first().waitFor({ state: "attached" });
     await editor.settled();
     world.answer = choosing(["(brief)"]);
     await one.getByRole("button", { name: "Export…" }).click();

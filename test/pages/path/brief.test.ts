@@ -66,7 +66,7 @@ test("the brief lists, replays and exports what the reader broke and guessed wro
   ]);
   const [label, quotation] = await Promise.all([0, 1].map((at) => entries.first().locator("p").nth(at).boundingBox()));
   expect(label!.y + label!.height, "a long label is above its quotation").toBeLessThanOrEqual(quotation!.y + 1);
-  await page.locator(".brief-picture svg").first().waitFor();
+  await page.locator(".beside svg").first().waitFor();
   await takePicture(page, "brief-mishaps");
   expect(complaints(await runAxe(page, { within: "#path" }))).toEqual([]);
 
@@ -124,7 +124,7 @@ test("the brief shows the run that the reader made by hand, in place of the one 
   await entry.getByText("I did it by hand.").waitFor();
   await followText(page);
   await page.getByRole("button", { name: "Put the rule back" }).click();
-  await page.locator(".brief-picture svg").first().waitFor();
+  await page.locator(".beside svg").first().waitFor();
   await takePicture(page, "brief-by-hand");
   const failure = (await entry.locator("p").last().textContent())!.replace(/ I did it.*/, "");
   expect(failure).not.toBe("");
@@ -157,7 +157,7 @@ test("an empty brief says what it will keep, and leads back to the guide", async
   const { page, call } = await open(shippedSessions[0]!, atBrief);
   await page.getByText("This page writes itself").waitFor();
   expect(await page.locator(".brief").innerText()).not.toMatch(/What has happened/);
-  await page.locator(".brief-picture svg").first().waitFor();
+  await page.locator(".beside svg").first().waitFor();
   await call("reveal", { anchor: pathAnchor("ready") });
   await page.getByRole("heading", { name: /^What has happened since/ }).waitFor();
   await openOverview(page);

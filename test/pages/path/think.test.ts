@@ -117,7 +117,7 @@ test("links, notes and search results in the guide's former discussion select th
   const text = lighthouseText
     .replace("## Discussion\n", "## Discussion\n\nWe met on the pier.\n")
     .replace("keeper knows the hour.\n:::", "keeper knows the hour.[^log]\n\n[^log]: The log of 1902.\n:::");
-  const { page, call } = await openSession(sessionFrom(text), {
+  const { page, call, editor } = await openSession(sessionFrom(text), {
     notes: [noteOf("n-1", "Which hour?", onPassage("So that the next keeper knows"))],
   });
   expect(await page.locator("#section-discussion").isVisible()).toBe(false);
@@ -138,6 +138,33 @@ test("links, notes and search results in the guide's former discussion select th
   await page.locator("#path").getByText("We met on the pier.").waitFor();
   await selected.getByText("Sources").click();
   await selected.getByText("The log of 1902.", { exact: true }).waitFor();
+  await step("a command's own point wins over the selected one, which outlasts other parts and a reload", async () => {
+    await call("compose", { kind: "note", point: otherPoint });
+    await page.locator(`[data-slot-point="${otherPoint}"] textarea`).press("Escape");
+    await openRow(page, "point 2");
+    for (const part of ["ready", "check"] as const) await call("showPart", { part });
+    await editor.settled();
+    await page.reload();
+    await selected.getByText("Who trims the wick?").waitFor();
+  });
+});
+
+test("a private summary is not printed, and the export has its picture while the pane shows a run", async () => {
+  const exported = new Array<ExportedBrief>();
+  const { page, call, button, field } = await openAt(f4, "ready", {
+    intercept: { exportBrief: (brief) => exported.push(brief) },
+  });
+  await call("playBeside", { lab: "raft" });
+  await field("Summary").fill("Like our outage. #private");
+  await field("Summary").press("Control+Enter");
+  const summary = page.locator(".paper-summary .note-body");
+  await summary.waitFor();
+  await page.locator(".brief-printed svg").first().waitFor({ state: "attached" });
+  await button("Export…").click();
+  await eventually(() => exported[0]?.svg).toContain("Datacentre");
+  expect(JSON.stringify(exported)).not.toContain("our outage");
+  await page.emulateMedia({ media: "print" });
+  expect([await summary.isVisible(), await page.locator(".brief-printed").isVisible()]).toEqual([false, true]);
 });
 
 test("the brief sends a question with its passage, and exports all but private notes", async () => {
@@ -180,7 +207,7 @@ test("the brief sends a question with its passage, and exports all but private n
   });
   await button("Ask the group").first().click();
   await field("Ask Tuesday Papers").fill("Who backs it up?");
-  await page.locator(".brief-picture svg").first().waitFor();
+  await page.locator(".beside svg").first().waitFor();
   await expectAccessible(page, "brief");
   await button("Send by email").click();
   await page.getByRole("alert").getByText("No mail program.").waitFor();

@@ -2,7 +2,6 @@
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
 import { shadingIf } from "../../../reading/markdown/shading-plugin";
-import { colourOf } from "../../../reading/notes/annotation-list";
 import { isUnresolved } from "../../../reading/notes/note";
 import { type BriefItem, isWithheld, questionOf } from "../../../reading/path/brief";
 import type { ReadStep, ReadyStep } from "../../../reading/path/path";
@@ -34,7 +33,6 @@ interface Props extends StepProps<ReadyStep> {
 export function BriefEntry(props: Props): JSX.Element {
   const { item, place, host } = props;
   const { note, prompt, heading, passage, text } = item;
-  const colour = note && colourOf(note);
   const paper = note?.citation?.area && host.papers.loads.state.get(note.citation.reading)?.paper;
   return (
     <li class="brief-entry" {...shadingIf(isWithheld(item))}>
@@ -45,12 +43,7 @@ export function BriefEntry(props: Props): JSX.Element {
           <Button variant="link" class="in-sentence" onClick={() => host.showNote(note)}>
             {place}
           </Button>{" "}
-          {passage && (
-            <span
-              class={colour ? `path-passage marked colour-${colour}` : "path-passage"}
-              title={colour && `Highlighted in ${colour}`}
-            >{`“${passage}”`}</span>
-          )}
+          {passage && <span class="path-passage" title={passage}>{`“${passage}”`}</span>}
         </p>
       )}
       {prompt?.part === "read" ? (

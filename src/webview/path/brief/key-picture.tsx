@@ -1,4 +1,4 @@
-// The diagram beside Notes: the outcome of the reader's first prediction, or else the session's picture.
+// The diagram in printed and exported notes: the outcome of the reader's first prediction, or else the session's picture.
 import type { JSX } from "preact";
 import type { Path } from "../../../reading/path/path";
 import { castsFor, labOf } from "../../../reading/scenes/scene";
@@ -12,7 +12,7 @@ export const PICTURE_HEIGHT = 380;
 
 export function KeyPicture({ path, done }: { readonly path: Path; readonly done: readonly string[] }): JSX.Element {
   const { scenes, casts, picture } = path;
-  const [ref, { width, height }] = useSize<HTMLDivElement>({ width: 400, height: PICTURE_HEIGHT });
+  const [ref, { width }] = useSize<HTMLDivElement>({ width: 400, height: PICTURE_HEIGHT });
   const { value, error } = useLoaded(async () => {
     const outcomes = scenes.filter((_, at) => {
       const prediction = scenes[at - 1]?.prediction;
@@ -27,9 +27,9 @@ export function KeyPicture({ path, done }: { readonly path: Path; readonly done:
   return (
     <div class="still-place" ref={ref}>
       {value?.outcome ? (
-        <SceneStill {...value.outcome} width={width} height={height} />
+        <SceneStill {...value.outcome} width={width} height={PICTURE_HEIGHT} />
       ) : (
-        (error ?? (value && picture && <Cover target={picture} casts={casts} height={height} />))
+        (error ?? (value && picture && <Cover target={picture} casts={casts} height={PICTURE_HEIGHT} />))
       )}
     </div>
   );

@@ -28,11 +28,12 @@ import { addNote, NewQuestion } from "./ask-form";
 import { BriefEntry } from "./brief-entry";
 import { DraftForm } from "./draft-form";
 import { exportedMishaps } from "./exported-mishaps";
+import { KeyPicture } from "./key-picture";
 import { MishapLists } from "./mishap-lists";
 import { loadMishaps, type Mishaps, useMishaps } from "./mishaps";
 import { FailurePicture } from "./failure-picture";
 import { StrayDrafts } from "./stray-drafts";
-import { linesToRemember, Takeaways } from "./takeaways";
+import { linesToRemember, NextSteps, Takeaways } from "./takeaways";
 import { useSections } from "./use-sections";
 
 type Props = StepProps<ReadyStep>;
@@ -44,8 +45,7 @@ const titles = { open: "My questions", answers: "My answers", notes: "My notes" 
 
 export function NotesScreen(props: Props): JSX.Element {
   const { path, progress, host } = props;
-  /** Outlives the picture, so that an export has it even while the pane shows a run. */
-  const drawn = useRef<HTMLElement>(null);
+  const drawn = useRef<HTMLDivElement>(null);
   const [filter, setFilter] = useState<AnnotationFilter>();
   const { value: group = noGroup, error } = useLoaded(host.group);
   const loaded = useMishaps(path, progress);
@@ -131,6 +131,7 @@ export function NotesScreen(props: Props): JSX.Element {
           Note
         </TextAction>
         <TextAction onClick={() => announceFailure(exportBrief())}>Export…</TextAction>
+        {!host.editor && <TextAction onClick={() => print()}>Print</TextAction>}
       </header>
       {filter && <NoteFilter {...{ notes, filter, setFilter }} takesFocus />}
       <div class="column-text brief-lists">
@@ -164,16 +165,25 @@ export function NotesScreen(props: Props): JSX.Element {
         })}
         <MishapLists {...mishaps} {...{ play, openStep }} pane={host.pane} />
         <YourRuns pane={host.pane} progress={progress} />
+        <NextSteps {...props} group={group} />
         <p class="path-meta">
           {subtitle} <span class="brief-status">{omitted}</span>
         </p>
         <Borrowed selector=".unsaved-notes" />
       </div>
-      <Takeaways
-        {...props}
-        {...{ group, failure }}
-        pictureRef={(element) => void (drawn.current = element ?? drawn.current)}
-      />
+      <Takeaways {...props} {...{ group, failure }} />
+      {/* The picture for printing and exporting, whatever the pane shows. */}
+      <div class="brief-printed" ref={drawn}>
+        {pictured ? (
+          <FailurePicture {...pictured} />
+        ) : (
+          path.picture && (
+            <div class="brief-picture">
+              <KeyPicture path={path} done={progress.done} />
+            </div>
+          )
+        )}
+      </div>
     </div>
   );
 }

@@ -1,6 +1,6 @@
 // "Would this work?" in "Check yourself": the reader judges a few changes to the protocol, one at a time.
 import type { JSX } from "preact";
-import { useState } from "preact/hooks";
+import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import type { Lab, LabProposal } from "../../../lab-kit/lab";
 import type { CheckStep } from "../../../reading/path/path";
 import { withStepDone } from "../../../reading/path/progress";
@@ -76,6 +76,9 @@ function OpenProposal(props: OpenProps): JSX.Element {
   const guess = guessOn(progress, reference);
   const verdict = useVerdict(lab, guess && proposal);
   const [isTrying, setTrying] = useState(false);
+  const root = useRef<HTMLDivElement>(null);
+  // The row grows when its proposal has loaded, and again with the verdict.
+  useLayoutEffect(() => void root.current?.scrollIntoView({ block: "nearest" }), [verdict.result?.verdict]);
   const note = useAnswer(props, `${proposalTitle} ${quoted(proposal)}`, { step: proposalKey(reference) });
   const next = offers.findIndex((other) => other !== offer && !guessOn(progress, other.reference));
   const choose = (answer: Guess): void => {
@@ -104,7 +107,7 @@ function OpenProposal(props: OpenProps): JSX.Element {
   const trialLabel = guess ? "Try it yourself" : "Try it first";
   return (
     <>
-      <div class="think-own">
+      <div class="think-own" ref={root}>
         {offers.length > 1 && (
           <p class="path-meta">
             <MenuButton

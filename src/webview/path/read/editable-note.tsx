@@ -35,9 +35,10 @@ export function EditableNote({ service, view, list, showPassage, ...card }: Prop
   };
   const remove = (): void => {
     const item = root.current?.closest("li");
-    const neighbour = item?.nextElementSibling ?? item?.previousElementSibling;
+    const neighbour =
+      item?.nextElementSibling ?? item?.previousElementSibling ?? item?.closest(".text-column, .note-list");
     void service.submit({ kind: "delete", id: note.id, seenBody: note.body });
-    neighbour?.querySelector("button")?.focus();
+    neighbour?.querySelector<HTMLElement>("button:not([aria-expanded])")?.focus();
   };
   return (
     <div ref={root}>

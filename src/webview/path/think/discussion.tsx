@@ -51,7 +51,9 @@ export function Discussion(props: Props): JSX.Element {
     [openQuestion],
   );
   const current =
-    step.part === "discuss" ? (points.find(({ id }) => id === (pointOfNote ?? openQuestion)) ?? points[0]) : undefined;
+    step.part === "discuss"
+      ? (points.find(({ id }) => id === (pointOfNote ?? props.selectedPoint)) ?? points[0])
+      : undefined;
   const select = (id: string): void => {
     host.pane.follow();
     if (checks.some((check) => check.id === id)) update((before) => withStepOpen(before, id));

@@ -73,13 +73,12 @@ function OurView({
   topic,
   question,
   reveal,
-  select,
   ...props
 }: PointProps & { readonly number: number }): JSX.Element | null {
   const { path, host } = props;
   const { id, run, by, isPrivate = false } = question;
   const next = pointsOf(path)[number];
-  useForward(props.setForward, next && { label: "Next point", scrolls: true, act: () => select(next.id) });
+  useForward(props.setForward, next && { label: "Next point", scrolls: true, act: () => host.openQuestion(next.id) });
   const { html, invitation, tryHtml } = useMemo(() => answerTo(question), [question]);
   const sources = useMemo(() => sourcesOf(question), [question]);
   const isAsking = run?.waits === true && reveal !== undefined;

@@ -172,6 +172,7 @@ test("a PDF of the reader's own is opened from the sidebar, zoomed, annotated an
   const { page, home, shot } = session();
   await clearWorkbench(page);
   await openSidebar(page);
+  await unfold(row(page, "My papers"));
   await row(page, "Open a PDF").click();
   await choosePdf("ledger.pdf", ledger());
   const paper = await webviewFrame(page, ".read-paper[aria-busy=false]");

@@ -1,15 +1,20 @@
 // Fits a card's text to the card, whose height is limited so that the picture above it keeps its size.
 import { useLayoutEffect, useRef } from "preact/hooks";
 
-/** Classes that are added one after another until the text fits. `is-brief` hides what the card can do without. */
-const STEPS = ["has-small-title", "is-small", "is-brief", "is-tiny"] as const;
+/** Classes that are added one after another until the text fits. */
+const STEPS = ["has-small-title", "is-small", "is-tiny"] as const;
 
 function fit(card: HTMLElement): void {
   const overflows = (): boolean => card.scrollHeight > card.clientHeight;
   // A scrollbar would narrow the text that is being measured.
   card.style.overflow = "hidden";
-  card.classList.remove(...STEPS);
-  for (const step of STEPS) if (overflows()) card.classList.add(step);
+  // As a last resort, `is-brief` hides what the card can do without.
+  for (const isBrief of [false, true]) {
+    card.classList.remove(...STEPS);
+    card.classList.toggle("is-brief", isBrief);
+    for (const step of STEPS) if (overflows()) card.classList.add(step);
+    if (!overflows()) break;
+  }
   card.style.overflow = "";
 }
 

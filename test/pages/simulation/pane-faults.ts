@@ -39,7 +39,8 @@ export async function paneFaults(): Promise<readonly string[]> {
   const picture = all(".pictures, .study-stage")[0]!.getBoundingClientRect();
   const cardTop = Math.min(...all(".words, .words > *, .study-text").map((one) => one.getBoundingClientRect().top));
   if (cardTop < picture.bottom - 4) faults.push(`The card covers ${Math.round(picture.bottom - cardTop)} px`);
-  const { height } = all(".stage-pane")[0]?.getBoundingClientRect() ?? picture;
+  const { height } = all(".stage-pane, .study-headline + .study-picture")[0]?.getBoundingClientRect() ?? picture;
   if (height < innerHeight / 2) faults.push(`The picture is only ${Math.round(height)} px high`);
+  if (innerWidth >= 500) for (const one of all(".is-brief")) report(one, "leaves out some of its words");
   return faults;
 }

@@ -52,11 +52,27 @@ describe.each([
     expect(await position()).not.toBe(before);
     await check(id, "running");
     await press(".acts > :nth-child(2)");
+    await page.locator(".goals-toggle").waitFor();
     await check(id, "goal");
+    await press(".goals-toggle");
+    await check(id, "goals");
+    await press(".goals-toggle");
+    await page.getByText("Hint", { exact: true }).dispatchEvent("click");
+    await check(id, "hint");
     if (!invention) return;
     await press(".acts > :nth-child(3)");
     await page.locator(".invent-tray").waitFor();
     await check(id, "invent");
+    await press(".turn-suggestion");
+    await page.getByText("Skip to the end").dispatchEvent("click");
+    await page.locator(".invent-hand").waitFor();
+    await page.evaluate(() =>
+      document
+        .querySelector(".invent-hand")!
+        .getAnimations({ subtree: true })
+        .forEach((one) => one.finish()),
+    );
+    await check(id, "repairs");
   });
 
   test.each(withoutParts(testedStudies).map((one) => [one.id, one] as const))("%s fits", async (id, study) => {

@@ -210,7 +210,7 @@ test("charts are changed, shared and compared with real programs", async () => {
   await step("the parrot finishes the start that the user picks, and another way on request", async () => {
     await show({ lab: "parrots" });
     expect(await described(page)).toContain("“nobody may dance");
-    await page.getByRole("button", { name: "put the cake …" }).click();
+    await page.getByRole("radio", { name: "put the cake …" }).click();
     await eventually(() => described(page)).toContain("“put the cake");
     const sample = await described(page);
     await page.getByRole("button", { name: "Another ending" }).click();

@@ -67,7 +67,7 @@ test("Paxos is played to its goal with single clicks, and the picture keeps its 
       .click();
     await outcome(lab).getByRole("button", { name: "Overturn a value that has been chosen" }).click();
     await situation(lab)
-      .getByText(/Time has stopped/)
+      .getByText(/a message to hold it/)
       .waitFor();
   });
   await step("a button, a line and a message each take one click", async () => {
@@ -269,6 +269,15 @@ test("in the pane, lists leave the picture in view, and the keys and the pointer
     await node(lab, "Oslo", "down").waitFor();
     await lab.locator(".power.for-restart").click();
     await node(lab, "Oslo", "up").waitFor();
+  });
+  await step("a verdict closes the list that lies over it", async () => {
+    await go(lab, "lab=clocks&goal");
+    await breakIt();
+    await sidePanel(lab, "The run so far");
+    await lab.locator(".turn-prompt[aria-label='Let P1 tick']").click();
+    await outcome(lab).getByRole("heading", { name: /^Done/ }).waitFor();
+    await lab.locator(".goals-toggle .is-won").waitFor();
+    await lab.evaluate(() => localStorage.clear());
   });
   await step("nothing pops up between two buttons", async () => {
     await go(lab, "lab=anti-entropy&goal");

@@ -546,7 +546,7 @@ test("on a phone, tasks and minutes come before the stage, and the player's butt
   await page.getByRole("link", { name: /^Guide: / }).tap();
   await page.locator(".guide-stage svg.scene").waitFor();
 
-  await page.goto(`${preview.url}simulations/raft.html`);
+  await page.goto(`${preview.url}simulations/spanner.html`);
   const prompt = page.locator("button.turn-prompt").first();
   const [drawn, touched] = await prompt.evaluate((button: HTMLElement) => [
     button.offsetHeight,

@@ -299,10 +299,11 @@ export function picture(_: unknown, view: Facts): Board<Message> {
     asker !== undefined && !view.live && listenerPin({ asker, key, found: search?.found }, view),
   ];
   const focus = lookup && costOf(lookup, view);
-  const circle = ring("ring", marks, { track: true, reach: view.live ? 1.14 : 1.42, width: 560, height: 500 });
+  const circle = ring("ring", marks, { track: true, reach: view.live ? 1.2 : 1.42, width: 560, height: 500 });
   const isLongWay = view.settings.fingers && view.nodes.length >= 8;
   const bars = hasLookup && isLongWay && !view.live && distanceBars(key, search?.path ?? [], view);
-  return board(column([row([circle, bars], { gap: "tight" }), callout(focus)], { gap: "tight" }), {
+  return board(column([row([circle, bars], { gap: "tight" }), !view.live && callout(focus)], { gap: "tight" }), {
+    focus: view.live ? focus : undefined,
     grips: keys.map((value) => ({
       setting: "key",
       value: `${value}`,

@@ -92,7 +92,7 @@ function firstGroups(listed: readonly Owner[], width: number, scale: number): re
   );
 }
 
-const verbOf = ({ text }: Offer): string | undefined => text.split(" ", 1)[0];
+export const verbOf = ({ text }: Pick<Offer, "text">): string | undefined => text.split(" ", 1)[0];
 
 function withOffers(group: RequestGroup, { name, offers }: Pick<Owner, "name" | "offers">): RequestGroup {
   const slots = group.slots.map((slot): Slot => ({ ...slot, move: undefined }));
@@ -112,7 +112,7 @@ function withOffers(group: RequestGroup, { name, offers }: Pick<Owner, "name" | 
   const isNew = ({ text }: Offer): boolean => !group.menu.some((one) => one.text === text);
   const menu = offers
     .filter((offer) => offer.move && !replace(offer, ({ text }) => text === offer.text))
-    .filter((offer) => !replace(offer, (slot) => verbOf(slot) === verbOf(offer)))
+    .filter((offer) => !(isNew(offer) && replace(offer, (slot) => verbOf(slot) === verbOf(offer))))
     .filter((offer) => !(isNew(offer) && (append(offer) || replace(offer, () => true))));
   // The menu's button stays too.
   return {
@@ -133,7 +133,7 @@ export function layOutRequests(
   const hasNewcomer = owners.some(
     ({ key, offers }) => offers.some(({ move }) => move) && !previous.some((group) => group.key === key),
   );
-  return hasNewcomer
+  return hasNewcomer || previous.length === 0
     ? firstGroups(owners, width, scale)
     : previous.map((group) =>
         withOffers(group, owners.find(({ key }) => key === group.key) ?? { ...group, offers: [] }),

@@ -5,8 +5,15 @@ import { flightsAt } from "../../../lab-kit/play/flights";
 import { isAtRest, outlookOf, rewind } from "../../../lab-kit/play/turn";
 import { showsWin } from "../../../lab-kit/play/win";
 import { applyVocabulary, type Presenter } from "../../../views/presenter";
-import type { Account, Upshot } from "../account-view";
+import type { Account } from "../account-view";
 import type { TurnState } from "../state/player-state";
+
+/** How things stand after the last line. */
+interface Upshot {
+  readonly tone: "plain" | "good" | "warning" | "bad";
+  readonly headline: string;
+  readonly detail: string;
+}
 
 /** Returns whether the run has stopped, has done its work, or has only routine or held messages in flight. */
 export function isLull({ playing, mode: { turn } }: TurnState): boolean {

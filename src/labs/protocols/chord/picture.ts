@@ -302,8 +302,7 @@ export function picture(_: unknown, view: Facts): Board<Message> {
   const circle = ring("ring", marks, { track: true, reach: view.live ? 1.2 : 1.42, width: 560, height: 500 });
   const isLongWay = view.settings.fingers && view.nodes.length >= 8;
   const bars = hasLookup && isLongWay && !view.live && distanceBars(key, search?.path ?? [], view);
-  return board(column([row([circle, bars], { gap: "tight" }), !view.live && callout(focus)], { gap: "tight" }), {
-    focus: view.live ? focus : undefined,
+  return board(column([row([circle, bars], { gap: "tight" }), callout(focus)], { gap: "tight" }), {
     grips: keys.map((value) => ({
       setting: "key",
       value: `${value}`,

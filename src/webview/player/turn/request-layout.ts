@@ -114,6 +114,10 @@ function withOffers(group: RequestGroup, { name, offers }: Pick<Owner, "name" | 
     .filter((offer) => offer.move && !replace(offer, ({ text }) => text === offer.text))
     .filter((offer) => !(isNew(offer) && replace(offer, (slot) => verbOf(slot) === verbOf(offer))))
     .filter((offer) => !(isNew(offer) && (append(offer) || replace(offer, () => true))));
+  // A new menu's button may take its room from the last slot.
+  const last = slots.at(-1);
+  const shortfall = menu.length > 0 ? totalOf(slots) + MENU_WIDTH - group.room : 0;
+  if (last && wrappedWidthOf(last.text) > Math.ceil(last.width - shortfall)) menu.unshift(...slots.splice(-1));
   // The menu's button stays too.
   return {
     ...group,

@@ -163,7 +163,8 @@ test("the contents lead to a heading that the stage does not cover", async () =>
   const [stage, heading] = await Promise.all(
     ["#stage", "#section-rivals"].map((each) => page.locator(each).boundingBox()),
   );
-  expect.soft(heading!.y, "the heading is not under the stage").toBeGreaterThanOrEqual(stage!.y + stage!.height);
+  expect.soft(heading!.y, "the heading is not under the top row").toBeGreaterThanOrEqual(38);
+  expect.soft(heading!.y + heading!.height, "the heading is not under the stage").toBeLessThanOrEqual(stage!.y);
 });
 
 test("the text can be enlarged, and its size is stored", async () => {

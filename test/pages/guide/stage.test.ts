@@ -177,7 +177,7 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
     expect(await entry.locator("del").textContent()).toBe("A leader adopts an earlier vote.");
     expect(await entry.textContent()).toContain(harm);
     await entry.getByRole("button", { name: "Replay" }).click();
-    await page.locator(".brief-player").getByText("Rome ignored Cairo.").waitFor();
+    await besideText(page).getByText("Rome ignored Cairo.").waitFor();
   });
 });
 

@@ -69,7 +69,10 @@ async function survey() {
   return {
     controls: controls.length,
     primary: all("button.primary").length,
-    small: texts.filter((one) => sizeOf(one) < 11.99).map(nameOf),
+    // In a low pane, a turn shrinks its picture slightly rather than drop labels.
+    small: texts
+      .filter((one) => sizeOf(one) < (one.closest(".turn .stage") && innerHeight < 600 ? 11 : 11.99))
+      .map(nameOf),
     cut: [...overflowing, ...clipped, ...[...controls, ...all(".turn-prompt")].filter(isOutside)].map(nameOf),
     // A turn's line about its gestures takes its room from the top of the picture.
     picture: [x, y - (document.querySelector(".turn-gestures")?.getBoundingClientRect().height ?? 0), width, y + height]
@@ -87,7 +90,7 @@ function checker(page: Page) {
       const seen = await page.evaluate(survey);
       const where = `${id}, ${job}, ${size.width} px`;
       const isPlayer = await simulationBeside(page).isVisible();
-      const frame = `${isPlayer} ${size.width}`;
+      const frame = `${isPlayer} ${job === "turn"} ${size.width}`;
       if (!pictures.has(frame)) pictures.set(frame, seen.picture);
       expect.soft(seen.controls, `${where}: controls`).toBeLessThanOrEqual(20);
       expect.soft(seen, where).toMatchObject({ small: [], cut: [] });

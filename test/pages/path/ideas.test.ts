@@ -31,7 +31,9 @@ const open = (options: SessionOptions = {}, session = unguided) =>
   openReadIt(session, relayPdf(), { guides: "all", ...options });
 
 async function clickUnderline(page: Page, at: number): Promise<void> {
-  const { x, y } = (await page.locator("[data-highlight=idea]").nth(at).locator("div").first().boundingBox())!;
+  const underline = page.locator("[data-highlight=idea]").nth(at).locator("div").first();
+  await underline.scrollIntoViewIfNeeded();
+  const { x, y } = (await underline.boundingBox())!;
   await page.mouse.click(x + 6, y + 5);
 }
 

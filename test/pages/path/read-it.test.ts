@@ -201,7 +201,7 @@ test("a rule's switch strikes its sentence through and plays the failure, and a 
   await page.getByRole("menuitem", { name: "Crash S4" }).click();
   await crashed.waitFor();
   await toggle.press("Space");
-  await run.getByRole("button", { name: "1 rule off" }).waitFor();
+  await run.getByRole("button", { name: "Rules 1 off" }).waitFor();
   await eventually(() => painted(page, "rule-off")).toEqual(sentence);
   await forward(page, "Done with").click();
   await run.waitFor({ state: "detached" });

@@ -42,7 +42,7 @@ test("the palette hands over the pictured run, and reading on keeps it one click
     const name = /^A leader that hears/;
     await page.getByRole("switch", { name }).first().click();
     await page.getByRole("switch", { name, checked: false }).first().waitFor();
-    await pane.getByRole("button", { name: "1 rule off" }).waitFor();
+    await pane.getByRole("button", { name: "Rules 1 off" }).waitFor();
     await page.getByRole("switch", { name }).first().click();
     await eventually(() => page.getByRole("switch", { name }).first().isChecked()).toBe(true);
     expect(await playerIn(page).getAttribute("data-step")).toBe(pictured);
@@ -106,7 +106,7 @@ test("a pinned run stays beside the guide, until the reader follows the text", a
   await step("their button says that a rule is off", async () => {
     const rule = pane.getByRole("switch").first();
     await rule.uncheck();
-    await pane.getByRole("button", { name: "1 rule off" }).waitFor();
+    await pane.getByRole("button", { name: "Rules 1 off" }).waitFor();
     await rule.check();
   });
   await step("Escape closes the rules first, and scrolling leaves a pinned run", async () => {

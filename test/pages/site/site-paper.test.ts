@@ -153,6 +153,7 @@ test("a paper without a guide is read from a copy, even one that cannot be store
     await page.locator(".read-get").dispatchEvent("drop", { dataTransfer });
     await warning.waitFor();
     await line(page, "Introduction").waitFor();
+    await page.getByText("Continue reading").waitFor({ state: "attached" });
   });
 
   await step("a copy is not reported as stored if the browser runs out of space while it commits", async () => {

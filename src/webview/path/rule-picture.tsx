@@ -37,8 +37,11 @@ export function RulePicture(props: Props): JSX.Element {
   return <LoadedRule key={props.rule} {...props} lab={lab} />;
 }
 
+/** Without a run to replay, the checker finds the shortest one that fails. */
 const switchOutsideGuide = ({ lab, id, seen }: CrossedOutRule): PlacedSwitch => ({
-  scene: sceneOfRun({ target: { lab, ...(seen && { run: seen.run }) } }),
+  scene: seen
+    ? sceneOfRun({ target: { lab, run: seen.run } })
+    : { id: "", cue: { kind: "title" }, headline: "", switches: [] },
   rule: { lab, id, sentence: "" },
 });
 
@@ -46,8 +49,12 @@ function LoadedRule({ lab, rule, vocabulary, restore, ...props }: Props & { read
   const { path, progress, update, host } = props;
   const shown = useMemo(() => {
     const placed = switchFor(path.scenes, lab, rule.id, rule.seen?.sentence);
-    if (placed) return { lab, placed };
-    return { lab: { ...lab, presenter: presenterWithVocabulary(lab, vocabulary) }, placed: switchOutsideGuide(rule) };
+    if (placed) return { lab, placed, scenes: path.scenes };
+    return {
+      lab: { ...lab, presenter: presenterWithVocabulary(lab, vocabulary) },
+      placed: switchOutsideGuide(rule),
+      scenes: [],
+    };
   }, []);
   const showing = { id: 0, scene: shown.placed.scene, plays: true, isAsking: false };
   // The reader did not cross out the guide's sentence.
@@ -57,7 +64,7 @@ function LoadedRule({ lab, rule, vocabulary, restore, ...props }: Props & { read
     );
   const proposal = nextProposal(lab, rule.id, guessStore(progress, update));
   return (
-    <SwitchScene {...shown} {...{ showing, failed, restore }} scenes={path.scenes} startsWithout>
+    <SwitchScene {...shown} {...{ showing, failed, restore }} startsWithout>
       {proposal && (
         <Button variant="link" class="proposal-offer" onClick={() => host.pane.openLink({ lab: lab.id }, proposal.id)}>
           {proposalTitle}

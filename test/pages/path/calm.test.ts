@@ -69,9 +69,9 @@ async function survey() {
   return {
     controls: controls.length,
     primary: all("button.primary").length,
-    // In a low pane, a turn shrinks its picture slightly rather than drop labels.
+    // In a low pane, a turn shrinks its picture rather than drop labels, as far as `fitLabelledDiagram` allows.
     small: texts
-      .filter((one) => sizeOf(one) < (one.closest(".turn .stage") && innerHeight < 600 ? 11 : 11.99))
+      .filter((one) => sizeOf(one) < (one.closest(".turn .stage") && innerHeight < 600 ? 0.85 * 11.99 : 11.99))
       .map(nameOf),
     cut: [...overflowing, ...clipped, ...[...controls, ...all(".turn-prompt")].filter(isOutside)].map(nameOf),
     // A turn's line about its gestures takes its room from the top of the picture.

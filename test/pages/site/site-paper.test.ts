@@ -241,7 +241,7 @@ test("with only the link and a phone, a member prepares, sees the agenda and ask
   await openRow(page, "point 1");
   await page.locator(".path-body").getByText(question.text).waitFor();
   await openPart(page, "Notes");
-  await page.locator(".brief").getByText("Who backs up the keys?").waitFor();
+  await eventually(() => page.locator(".brief-entry textarea").inputValue()).toBe("Who backs up the keys?");
   expect(await opened.jsonValue()).toEqual(["https://chat.example/archives/C0PAPERS"]);
   expect(parsePastedMessages((await copied.jsonValue()).join())).toMatchObject([
     {

@@ -13,8 +13,9 @@ import { packageLists, root } from "./project.mjs";
 const cache = "node_modules/.cache/types";
 const recordFile = join(cache, "sources.json");
 
-const sources = ["src", "test", "scripts"]
+const sources = ["src", "test", "scripts", "sessions"]
   .flatMap((folder) => readdirSync(folder, { recursive: true }).map((name) => join(folder, name)))
+  .concat(readdirSync("."))
   .filter((path) => /\.(tsx?|json)$/.test(path));
 const times = Object.fromEntries(sources.map((path) => [path, statSync(path).mtimeMs]));
 const packages = hashOfFiles(packageLists);

@@ -60,7 +60,7 @@ jobs:
         with:
           node-version: lts/*
           cache: npm
-      - run: npm test -- --cheap 15
+      - run: npm test -- --cheap 20
 
   desktop:
     name: Host suite in VS Code ${{ matrix.editor }} on ${{ matrix.os }}

@@ -1,5 +1,5 @@
 // The parts of pdf.js that ship: its library, some of its styles, and the resources that it loads.
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
+import { cpSync, mkdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { basename } from "node:path";
 import { parse } from "postcss";
 
@@ -68,6 +68,7 @@ export function copyPdfResources() {
   // Node must load the pages' copy of pdf.js as ES modules.
   mkdirSync("dist/webview", { recursive: true });
   writeFileSync("dist/webview/package.json", JSON.stringify({ type: "module" }));
+  rmSync("dist/pdf", { recursive: true, force: true });
   for (const folder of ["cmaps", "standard_fonts", "wasm"]) {
     cpSync(`node_modules/pdfjs-dist/${folder}`, `dist/pdf/${folder}`, {
       recursive: true,

@@ -10,6 +10,8 @@ export const CHEAP_SECONDS = 0.6;
 export const FOLDER_SECONDS = 35;
 /** With edits in more simulations than this, their common tests are left to the full run. */
 const LABS_MAX = 8;
+/** Runs for all the main protocols after that many edits, or after one to the engine. */
+export const SHORT_SEARCHES = "test/labs/searches/short.test.ts";
 
 /** The first two read the whole project. The handlers' tests seem dear only if they are first to load the protocols. */
 const ALWAYS = /^test\/(?:fence|unit\/documents|labs\/protocols\/[^/]+\/handlers)\.test\.ts$/;
@@ -17,6 +19,8 @@ const ALWAYS = /^test\/(?:fence|unit\/documents|labs\/protocols\/[^/]+\/handlers
 /** Where a file's tests are kept, whether or not they import it. The first match counts. */
 const HOMES: readonly (readonly [RegExp, string])[] = [
   [/^sessions\/.*/, "test/unit/guides/"],
+  [/^package(\.nls)?\.json$/, "test/unit/host/"],
+  [/^media\/examples\/simulations\/.*/, "test/labs/common/templates"],
   [/^scripts\/.*/, "test/unit/stages/"],
   [/^src\/(labs\/protocols\/[^/]+|labs\/charts)\/.*/, "test/$1/"],
   [/^src\/((?:reading|webview|host)\/[^/]+|[^/]+)\/.*/, "test/unit/$1/"],
@@ -50,9 +54,13 @@ export function chooseFiles(
     ({ path, seconds }) => ALWAYS.test(path) || (seconds <= cheapSeconds && !needsPictures(path)),
   );
   const dear = files.filter((file) => !cheap.includes(file));
-  const labs = changedLabs(edits).filter((id) => id !== ENGINE);
+  const changed = changedLabs(edits);
+  const labs = changed.filter((id) => id !== ENGINE);
+  const isWide = changed.includes(ENGINE) || labs.length > LABS_MAX;
   const isOwn = ({ path }: TestFile): boolean =>
-    edits.includes(path) || labs.some((id) => path.startsWith(`test/labs/protocols/${id}/`));
+    edits.includes(path) ||
+    (isWide && path === SHORT_SEARCHES) ||
+    labs.some((id) => path.startsWith(`test/labs/protocols/${id}/`));
   const chosen = new Set(dear.filter(isOwn));
   const affected = new Set<TestFile>();
   const candidates = edits.length === 0 ? [] : dear.map((file) => ({ file, imports: graph.distancesFrom(file.path) }));

@@ -36,21 +36,25 @@ export interface TestFile {
 /** Null marks a long file that has yet to be measured. */
 const readCosts = (): Readonly<Record<string, number | null>> => JSON.parse(readFileSync(COSTS_FILE, "utf8"));
 
+/** A sweep of every simulation may take minutes. */
+const assumedSeconds = (path: string): number => (/^test\/(unit|labs\/charts)\//.test(path) ? 10 : Infinity);
+
 export function listTestFiles(): readonly TestFile[] {
   const costs = readCosts();
   return readdirSync(join(projectRoot, "test"), { recursive: true, encoding: "utf8" })
     .map((name) => `test/${name.replaceAll("\\", "/")}`)
     .filter((path) => /^test\/(?:fence|(?:unit|labs|property)\/.*)\.test\.tsx?$/.test(path))
     .toSorted()
-    .map((path) => ({ path, seconds: costs[path] === null ? Infinity : (costs[path] ?? 0) }));
+    .map((path) => ({ path, seconds: costs[path] === null ? assumedSeconds(path) : (costs[path] ?? 0) }));
 }
 
 /** Updates the costs of the files that passed. If a file ran twice, its last result counts. */
 export function recordCosts(results: readonly FileResults[]): void {
   const passed = results.filter(({ failures }) => failures.length === 0);
   const measured = new Map(passed.map(({ path, seconds }) => [path, Number(seconds.toFixed(1))]));
+  const earlier = readCosts();
   const costs = listTestFiles()
-    .map(({ path, seconds }) => [path, measured.get(path) ?? seconds] as const)
-    .filter(([, seconds]) => seconds >= LISTED_SECONDS);
+    .map(({ path }) => [path, measured.get(path) ?? earlier[path]] as const)
+    .filter(([, seconds = 0]) => seconds === null || seconds >= LISTED_SECONDS);
   writeFileSync(COSTS_FILE, `${JSON.stringify(Object.fromEntries(costs), null, 2)}\n`);
 }

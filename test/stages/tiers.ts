@@ -1,5 +1,5 @@
 // The two tiers of tests. `npm test` runs the quick tier, which needs only Node; `.ci/run` adds the remaining one.
-import type { Choice } from "./choose-files";
+import { type Choice, SHORT_SEARCHES } from "./choose-files";
 import type { Plan } from "./plan";
 import type { Stage } from "./stage";
 import { needsPictures } from "./test-files";
@@ -19,7 +19,7 @@ const COMMON_TESTS = [
   "test/labs/common/hostile.test.ts",
   "test/labs/common/repeated-messages.test.ts",
   "test/labs/common/transcripts.test.ts",
-  "test/labs/searches/short.test.ts",
+  SHORT_SEARCHES,
 ];
 
 const node = (...args: readonly string[]): Stage["command"] => [process.execPath, ...args];

@@ -54,17 +54,20 @@ export function searchStates(
   const controlled = lab.rules
     .filter(({ broken }) => deepEqual(modelCheckingSetup(lab, broken), setup))
     .map(({ protects }) => protects);
-  return labelled(describeSetup(lab, setup), () =>
-    runToEnd(searchAllStates(lab, setup, { statesMax, bytesMax }))
-      .violations.filter(
+  return labelled(describeSetup(lab, setup), () => {
+    const { end, violations } = runToEnd(searchAllStates(lab, setup, { statesMax, bytesMax }));
+    if (end === "bytes" && bytesMax < defaultSearchBounds.bytesMax)
+      throw new Error("The search needs a larger bytesMax.");
+    return violations
+      .filter(
         ({ property, path }) =>
           controlled.includes(property) ||
           (claims.covers(setup) && !isExcused(runFromPath(lab, setup, path), property)),
       )
       .map(
         (violation) => `“${violation.property}” is ${describeFinding(lab, { kind: "safety", setup, ...violation })}`,
-      ),
-  );
+      );
+  });
 }
 
 /** Plays a run in which any message may be held back for long, whatever the latencies. */

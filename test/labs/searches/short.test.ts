@@ -1,11 +1,11 @@
-// The part of `rules-on.test.ts` that `npm test` has time for.
+// The part of `rules-on.test.ts` that `npm test` has time for, after an edit to a protocol or to the engine.
 import { expect, it } from "vitest";
 import { modelCheckingSetup } from "../../../src/lab-kit/checks/ablation";
 import { claimsOf } from "../../../src/lab-kit/checks/survey/claims";
 import { declaredSetups, variedSetups } from "../../../src/lab-kit/checks/survey/configurations";
 import { raft } from "../../../src/labs/index";
 import type { Lab } from "../../../src/lab-kit/lab";
-import { isChanged, isTested, testedLabs } from "../selection";
+import { isTested, isThorough, testedLabs } from "../selection";
 import { CONTROL_STATES, playUntimed, searchStates } from "./search";
 
 const STATES = 1000;
@@ -26,7 +26,7 @@ const SUMMER_2021 = [
   "spanner",
 ];
 
-it.each(testedLabs.filter(({ id }) => SUMMER_2021.includes(id) || id === "raft" || isChanged(id)))(
+it.each(testedLabs.filter(({ id }) => SUMMER_2021.includes(id) || id === "raft" || isThorough(id)))(
   "a short search finds no violation in $id",
   (lab) => {
     const subject = { lab, claims: claimsOf(lab) };

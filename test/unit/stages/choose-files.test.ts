@@ -1,6 +1,6 @@
 import { describe, expect, it } from "vitest";
 import { projectRoot } from "../../editor/paths";
-import { chooseFiles, describeChoice, FOLDER_SECONDS } from "../../stages/choose-files";
+import { chooseFiles, describeChoice, FOLDER_SECONDS, SHORT_SEARCHES } from "../../stages/choose-files";
 import { ImportGraph } from "../../stages/import-graph";
 import { listTestFiles } from "../../stages/test-files";
 import { quickTier, remainingTier } from "../../stages/tiers";
@@ -27,6 +27,13 @@ it.each([
 ])("after editing %s", (_, edits, names) => {
   const { cheap, related } = chooseFiles(files, edits, graph);
   expect([...cheap, ...related].map(({ path }) => /(\w+)\.test/.exec(path)![1]).join(" ")).toBe(names);
+});
+
+it("searches the protocols after an edit to the engine, at any cost", () => {
+  const searches = [{ path: SHORT_SEARCHES, seconds: 999 }];
+  expect(chooseFiles(searches, ["src/kernel/transition.ts"], { distancesFrom: () => new Map() }).related).toEqual(
+    searches,
+  );
 });
 
 it("says what it left out", () => {

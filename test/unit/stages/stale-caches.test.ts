@@ -34,7 +34,7 @@ function run(script: string): string {
 
 beforeEach(() => {
   root = temporaryFolder();
-  mkdirSync(pathOf("scripts"));
+  for (const folder of ["scripts", "sessions"]) mkdirSync(pathOf(folder));
   install("fare");
   write({
     "src/port.ts": "export const port = 1;",

@@ -51,6 +51,7 @@ describe("the code", () => {
   it("puts content in a file only through the gate, or for a reason given here", () => {
     const reasons = {
       "host/commands/authoring/add-to-session.ts": "inserts a placeholder into an editor, and saves nothing",
+      "host/commands/private-text.ts": "inserts privacy marks into an editor, and saves nothing",
       "host/library/papers/paper-files.ts": "renames a download or a copy within the extension's storage",
       "host/notes/drafts-file.ts": "renames a draft within the extension's storage",
       "host/notes/move-files.ts": "renames notes within one kind of folder, or a located file that has passed the gate",

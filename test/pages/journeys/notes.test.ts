@@ -3,6 +3,7 @@ import { expect, test } from "vitest";
 import { step } from "../../editor/step";
 import { choosing } from "../../stand-in/prompts";
 import { world } from "../../stand-in/vscode";
+import { home } from "../../stand-in/window";
 import { lighthouseText } from "../lighthouse";
 import { folder, openWorkspace } from "./workspace";
 
@@ -52,7 +53,9 @@ test("notes in the group's folder are exported, imported, linked to and saved", 
     world.answer = choosing([], { path });
     await window.run("idsrg.importAnnotations");
     expect(world.messages.join()).toContain("Notes imported: 4.");
-    expect(read(`${stem}.md`)).toContain("> a dark tower");
+    // Imported notes are personal until the reader shares them.
+    expect(Object.values(editor.disk.textsUnder(home)).join()).toContain("> a dark tower");
+    expect(read(`${stem}.md`)).toBe("");
   });
 
   for (const [link, target] of [

@@ -222,9 +222,7 @@ test("the brief sends a question with its passage, and exports all but private n
   expect([exported, await page.locator(":focus").textContent()]).toEqual([[], "Ask again"]);
   await page.getByText("leaves out 1 private note").waitFor();
   await button("Export…").click();
-  await eventually(() => JSON.stringify(exported)).toMatch(
-    /My questions.*key database.*From Summer 2021.*ten seeks.*What to remember/,
-  );
+  await eventually(() => JSON.stringify(exported)).toMatch(/My questions.*key database.*ten seeks.*What to remember/);
   expect(JSON.stringify(exported)).not.toMatch(/outage|slow host|larger zone/);
 });
 

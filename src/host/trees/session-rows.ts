@@ -207,10 +207,14 @@ function partRow(part: ListedPart, entry: SessionEntry, path: PathProgress, cont
 /** A related reading has no steps, and so no progress. Unless it is a paper, it opens in the browser. */
 function readingRow(reading: Reading, entry: SessionEntry, { pathIn, factsOf }: RowContext): Row {
   const { id, kind, role, title, why } = reading;
+  const noun = readingNoun(kind, title);
+  const { readings } = outlineOf(entry.session);
+  const name = readings.length > 1 ? readings.find((each) => each.id === id)?.name : undefined;
+  const isRelated = role === "related";
   return {
-    label: role === "related" ? vscode.l10n.t("Related") : upperFirst(readingNoun(kind, title)),
+    label: isRelated ? vscode.l10n.t("Related: {0}", title) : upperFirst(name ? `${noun}: ${name}` : noun),
     icon: new vscode.ThemeIcon(isText(kind) ? "file" : "link-external"),
-    description: [readingProgress(id, entry, pathIn(entry)), title].filter(Boolean).join(" · "),
+    description: [readingProgress(id, entry, pathIn(entry)), !isRelated && title].filter(Boolean).join(" · "),
     tooltip: paragraphs([formatPlainCitation(reading), why]),
     context: factsOf(entry)?.attached.includes(id) ? "reading.attached" : isText(kind) ? "reading" : "",
   };

@@ -164,8 +164,8 @@ test("notes, links and folds keep their places in the text", async () => {
   await step("a note whose passage is gone can be attached to a suggested one", async () => {
     await call("showNote", { id: "n-lost" });
     await page.locator("[data-note=n-lost]").getByRole("button", { name: "Attach to this passage" }).click();
+    await page.locator(".think-point [data-note=n-lost]:not(:has(.note-lost))").waitFor();
     await openPart(page, "Guide");
-    await page.locator(".at-passage [data-note=n-lost]:not(:has(.note-lost))").waitFor();
   });
   for (const width of [480, 1000, 1500]) {
     await page.setViewportSize({ width, height: 900 });

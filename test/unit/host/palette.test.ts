@@ -29,6 +29,11 @@ const summer = shippedCatalogue()
   .sessions.flatMap(({ labs }) => withoutParts(labs));
 
 describe("the palette", () => {
+  it("offers the Synod first for “paxos”, in its alphabetical order", () => {
+    const found = listed.filter(({ title }) => /paxos/i.test(title));
+    expect(found.toSorted((one, other) => one.title.localeCompare(other.title))[0]?.id).toBe("paxos");
+  });
+
   it.each(summer)("finds $id by the name that the sidebar shows", ({ id, title }) => {
     expect(listed.find((lab) => lab.id === id)?.title.toLowerCase()).toContain(title.toLowerCase());
   });
@@ -75,6 +80,8 @@ describe("Run Simulation…", () => {
   });
 
   it.each(listed)("finds $id by the name that the palette gives it", ({ id, title }) => {
-    expect(found(title.replace(/:.*| and /g, " "))).toContain(builtInLabs.find((lab) => lab.id === id)?.partOf ?? id);
+    expect(found(title.replace(/^.*\((?=[^)]*:)|:.*| and /g, " "))).toContain(
+      builtInLabs.find((lab) => lab.id === id)?.partOf ?? id,
+    );
   });
 });

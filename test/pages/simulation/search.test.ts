@@ -66,7 +66,7 @@ test("Watch it fail and Search for a violation search in a worker, show live cou
   // Changing the settings makes the result obsolete, so the search is cancelled.
   await properties.getByRole("button", { name: "Also check the settings of this run" }).click();
   await status.filter({ hasText: "states" }).waitFor();
-  await chooseScenario(lab, "One president passes a decree");
+  await chooseScenario(lab, "One leader, one ballot");
   await properties.getByRole("button", { name: "Search for a violation" }).waitFor();
   expect(await workers()).toEqual({ started: 3, ended: 3 });
 

@@ -1,5 +1,6 @@
 // Finds the sentences that link to a simulation, so that the simulation can link back to them.
 import { labHref } from "../reading/page/destination";
+import { namesInvention } from "../reading/page/invention-link";
 import type { KnownLab, Session } from "../reading/session/session";
 import type { LinkingSentence } from "./lab";
 
@@ -14,7 +15,7 @@ export function sentencesLinkingTo(
   return [...sessions].flatMap(({ uri, session }) =>
     [...session.labLinks, ...session.embeds].flatMap(({ reference }) => {
       const { lab, scenario = first?.id, moment, step, run } = reference;
-      return lab === id && scenario !== undefined && run === undefined
+      return lab === id && scenario !== undefined && run === undefined && !namesInvention(reference)
         ? [{ session: uri, anchor: labHref(reference), scenario, moment, step }]
         : [];
     }),

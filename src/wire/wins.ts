@@ -10,6 +10,7 @@ export const goalWinsSchema = z.array(z.tuple([z.string(), z.number(), z.optiona
 export const inventionSchema = z.object({
   design: z.array(z.string()),
   beaten: z.array(z.string()),
+  remedy: z.optional(z.string()),
   finishedAt: z.optional(z.number()),
 });
 

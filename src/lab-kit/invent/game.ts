@@ -75,7 +75,8 @@ export type SavedGame = Omit<Game, "phase">;
 
 /** An attack that no repair has stopped is not counted, because the resumed game finds it again. */
 export function saveGame(lab: Lab, game: Game): SavedGame | undefined {
-  const { phase, beaten, attacks, pastOutage } = game;
+  const { phase, beaten, attacks } = game;
+  const { pastOutage } = phase.kind === "outage" && phase.trial?.isKept ? endOutage(game) : game;
   if (phase.kind === "naive") return undefined;
   const isUnanswered = phase.kind === "round" && !phase.trial?.isKept;
   return {

@@ -5,6 +5,7 @@ import type { Presenter } from "../../views/presenter";
 import { valuesText } from "../checks/search-scope";
 import type { Move } from "../public/contract";
 import { unmetRules } from "../settings";
+import { violationsUpTo } from "../story/violations";
 import { playSettings } from "./offers";
 import { movesOf, type Turn } from "./turn";
 import { changedValues } from "./turn-settings";
@@ -39,9 +40,11 @@ function settingsIn(turn: Turn): readonly string[] {
 }
 
 function rulesClause(turn: Turn, needed: readonly string[], presenter: Presenter): string {
-  const missing = [...needed, ...unmetRules(turn.lab, turn.setup).map(({ id }) => id)];
+  const unmet = unmetRules(turn.lab, turn.setup);
+  const violated = violationsUpTo(turn).map(({ property }) => property.id);
+  const missing = [...needed, ...unmet.filter(({ protects }) => violated.includes(protects)).map(({ id }) => id)];
   if (missing.length > 0) return `, without ${joinList(missing.map((id) => `“${presenter.rule(id)}”`))}`;
-  return turn.lab.rules.length > 0 && turn.setup.off.length === 0 ? ", with every rule on" : "";
+  return turn.lab.rules.length > 0 && turn.setup.off.length + unmet.length === 0 ? ", with every rule on" : "";
 }
 
 /** Returns a sentence or two on the run that reaches a goal at the cursor, and `needed` these rules off to do so. */

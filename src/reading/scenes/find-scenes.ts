@@ -14,6 +14,7 @@ import { isFigureFence, parseFigureFence } from "../markdown/figures-plugin";
 import { isLabFence, readEmbed } from "../markdown/lab-embed";
 import { articleSections, type TextSection } from "../markdown/text-sections";
 import { cueProblem, parseDestination, ruleProblem } from "../page/destination";
+import { namesInvention } from "../page/invention-link";
 import { lessonId } from "../path/steps";
 import { Problems } from "../session/problem";
 import type { LabReference, LabRegistry } from "../session/session";
@@ -209,7 +210,8 @@ function sceneOfFence(token: Token, registry: LabRegistry): Opening["scene"] | u
 function scenesOfLinks(block: Block, registry: LabRegistry): readonly Opening["scene"][] {
   return openLinksIn(block).flatMap(({ link }) => {
     const to = parseDestination(hrefOf(link));
-    const isShown = to.kind === "lab" && registry.lab(to.reference.lab)?.scenarios.length;
+    const isShown =
+      to.kind === "lab" && !namesInvention(to.reference) && registry.lab(to.reference.lab)?.scenarios.length;
     return isShown ? [diagramOfRun(to.reference, registry)] : [];
   });
 }

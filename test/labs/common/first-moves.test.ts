@@ -1,4 +1,5 @@
 // “Make it work” ends on the paper's idea, and only in a run that bears the idea out.
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { promptAt, showsIdea } from "../../../src/lab-kit/play/first-moves";
 import { allMoves } from "../../../src/lab-kit/play/offers";
@@ -6,7 +7,7 @@ import { startTurn } from "../../../src/lab-kit/play/start";
 import { isAtRest, movesOf, type Turn } from "../../../src/lab-kit/play/turn";
 import type { Move, Trace, Types } from "../../../src/lab-kit/public/contract";
 import { PublicTrace, type RecordedRun } from "../../../src/lab-kit/public/traces";
-import { findLab } from "../../../src/labs/index";
+import { findLab, labs } from "../../../src/labs/index";
 import type { AntiEntropyTypes } from "../../../src/labs/protocols/anti-entropy/state";
 import { type ClocksTypes, findProcess } from "../../../src/labs/protocols/clocks/state";
 import type { DynamoTypes } from "../../../src/labs/protocols/dynamo/state";
@@ -15,11 +16,19 @@ import type { GrpcTypes } from "../../../src/labs/protocols/grpc/state";
 import type { Synod } from "../../../src/labs/protocols/paxos/state";
 import { type RaftTypes, serversIn } from "../../../src/labs/protocols/raft/state";
 import type { SpannerTypes } from "../../../src/labs/protocols/spanner/state";
+import type { StoreTypes } from "../../../src/labs/protocols/consistency/state";
+import type { Parliament } from "../../../src/labs/protocols/multi-paxos/state";
+import type { PhysicalTypes } from "../../../src/labs/protocols/physical-clocks/state";
 import { openPage } from "../../../src/webview/player/state/opening";
 import type { TurnState } from "../../../src/webview/player/state/player-state";
 import { outcomeOf } from "../../../src/webview/player/turn/outcome";
 import { update } from "../../../src/webview/player/turn/state";
 import { testedRows } from "../selection";
+
+type Commands = readonly { readonly command: string; readonly when?: string }[];
+const manifest = JSON.parse(readFileSync(new URL("../../../package.json", import.meta.url), "utf8")) as {
+  contributes: { commands: Commands; menus: { commandPalette: Commands } };
+};
 
 const open = (id: string): TurnState => openPage(findLab(id)!, { lab: id }) as TurnState;
 const outcome = (state: TurnState) => outcomeOf(state, state.lab.presenter);
@@ -127,7 +136,50 @@ const ideas: readonly (readonly [string, RegExp, (turn: Turn, ...groups: string[
       );
     },
   ],
+  [
+    "multi-paxos",
+    /Ask for promises once/,
+    (turn) => {
+      const { steps } = traceOf<Parliament>(turn);
+      const types = steps
+        .slice(steps.findLastIndex(({ request }) => request?.type === "pass"))
+        .flatMap(({ sent }) => sent.map(({ message }) => message.type));
+      return types.includes("Success") && !types.includes("NextBallot");
+    },
+  ],
+  [
+    "consistency",
+    /The replicas agree/,
+    (turn) => {
+      const versions = Object.values(traceOf<StoreTypes>(turn).states).flatMap((state) =>
+        state.role === "replica" ? state.copy.number : [],
+      );
+      return new Set(versions).size === 1 && versions[0]! > 0;
+    },
+  ],
+  [
+    "physical-clocks",
+    /Both calls were stamped in order/,
+    (turn) =>
+      sentIn(traceOf<PhysicalTypes>(turn)).filter(({ message }) => message.type === "call").length > 1 &&
+      turn.run.violations().length === 0,
+  ],
 ];
+
+it("has an idea for each protocol of Summer 2021 that the palette lists", () => {
+  const { commands, menus } = manifest.contributes;
+  const isListed = (id: string): boolean =>
+    commands.some(({ command }) => command === id) &&
+    !menus.commandPalette.some(({ command, when }) => command === id && when === "false");
+  const listed = labs.filter(({ id, session }) => /^s\d$/.test(session ?? "") && isListed(`idsrg.runSimulation.${id}`));
+  expect(listed.length).toBeGreaterThan(4);
+  expect(listed.map(({ id }) => id).filter((id) => ideas.every(([other]) => other !== id))).toEqual([]);
+});
+
+it("keeps the idea of logical clocks after a further tick", () => {
+  const ticked = make(follow(open("clocks")), { kind: "request", node: "P0", request: { type: "act" } });
+  expect(showsIdea(ticked.mode.turn)).toBe(true);
+});
 
 describe.each(testedRows(ideas))("%s", (id, pattern, holds) => {
   function expectIdea(state: TurnState): void {

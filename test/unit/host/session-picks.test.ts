@@ -126,6 +126,8 @@ describe("simulation keywords", () => {
     ["gossip", "rumours"],
     ["blockchain", "ledger"],
     ["LLM", "parrots"],
+    ["invent paxos", "paxos"],
+    ["invent it", "dynamo"],
   ])("%s finds %s in both the quick pick and the search index", (query, id) => {
     expect(offered(query)).toContain(id);
     const found = index.search(query).map(({ place }) => (place.kind === "lab" ? place.lab : ""));

@@ -169,9 +169,12 @@ function describeLockout(view: ClocksView): WinReport {
   };
 }
 
-/** Returns the latest event if it received a message, with the message's timestamp and the clock before it. */
+/** Returns the latest receipt of a message, with the message's timestamp and the clock before it. */
 function latestReceipt({ steps, nodes }: ClocksView) {
-  const [event] = latestEvents(steps, nodes);
+  const [event] = latestEvents(
+    steps.filter(({ kind }) => kind === "deliver"),
+    nodes,
+  );
   const step = event && steps[event.step];
   const message = event?.received?.message;
   if (!event || !step || !message || message.type === "call") return undefined;

@@ -1,6 +1,7 @@
 // Free play: people read and write, while the user decides which replicas fall behind.
 import {
   describeObstacles,
+  type FirstMoves,
   type FreePlay,
   joinList,
   majority,
@@ -172,6 +173,57 @@ const isUpdateSpreading = (view: Facts): boolean =>
   replicasIn(view).some(({ copy }) => copy.number > 1) &&
   view.arriving.filter(({ message }) => message.type === "Copy").length === replicas.length - 1;
 
+function laggards(world: StoreWorld): readonly NodeId[] {
+  const all = replicasIn(world);
+  const newest = Math.max(...all.map(({ copy }) => copy.number));
+  return all.filter(({ copy }) => copy.number < newest).map(({ id }) => id);
+}
+
+/** Returns the replica that lacks a write, and is cut off from R1, although every request has been answered. */
+const strandedReplica = (world: StoreWorld): NodeId | undefined =>
+  world.operations.every(({ returned }) => returned !== undefined)
+    ? laggards(world).find((id) => !world.connected("R1", id))
+    : undefined;
+
+const firstMoves: FirstMoves<StoreTypes> = [
+  (view) => {
+    const move = view.isAtRest && view.down.length + view.paused.length === 0 && annWrites(view);
+    return (
+      move && {
+        title: "Three replicas of one value",
+        text: "Ann's write goes to R1, which copies it to the other two.",
+        move,
+      }
+    );
+  },
+  (view) =>
+    !repairOf(view) &&
+    view.recent[0]?.request?.type === "write" &&
+    view.arriving.some(({ to, message }) => to === "R3" && message.type === "Copy") && {
+      title: "What if one copy does not get through?",
+      text: "R1 has the write, and R3's copy is still on its way.",
+      move: cutOffR3,
+    },
+  (view) => {
+    const id = strandedReplica(view);
+    const move = repairOf(view);
+    return (
+      id !== undefined &&
+      move && {
+        title: `The write is saved, but ${id} lacks it`,
+        text: `The store did not wait for ${id}. Until it catches up, what a reader sees depends on which replica answers.`,
+        move,
+      }
+    );
+  },
+  (view) =>
+    laggards(view).length === 0 &&
+    view.played.some((step) => strandedReplica(step) !== undefined) && {
+      title: "The replicas agree, eventually",
+      text: "That is all that eventual consistency promises. Stronger models also limit what a read may return in the meantime, and pay for it by waiting.",
+    },
+];
+
 export const play: FreePlay<StoreTypes> = {
   requests,
   from: "your-turn#0",
@@ -185,6 +237,7 @@ export const play: FreePlay<StoreTypes> = {
   ],
   alwaysConnected: clientNames,
   label: (move) => (move.kind === "request" && move.request.type === "write" ? `Let ${move.node} write` : undefined),
+  firstMoves,
   challenges: {
     "back-in-time": {
       title: "Send a reader back in time",

@@ -47,7 +47,7 @@ const outage: Outage<DynamoTypes> = {
       title: "Add a replica",
       text: "Keep four copies, with quorums that still overlap.",
       reason:
-        "For quorums to overlap among four replicas, either reads or writes need at least three. A fifth replica could survive this outage, but not a slightly larger one.",
+        "For quorums to overlap among four replicas, either reads or writes need at least three. However many you add, losing half of them stops one or the other.",
       settings: { replicas: 4, writeNodes: 3 },
     },
   },

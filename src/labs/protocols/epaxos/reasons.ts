@@ -1,5 +1,5 @@
 // Why each handler in protocol.ts acts as it does. Nothing here changes a run.
-import { phrase, ruleRef, valueRef } from "../lab-kit";
+import { allRulesOn, phrase, ruleRef, valueRef } from "../lab-kit";
 import {
   type Answered,
   type Attributes,
@@ -30,7 +30,9 @@ export const why = {
       () =>
         !here.rules.twoBallots && first.voted > 0
           ? phrase`${ruleRef("twoBallots")} is off, so ${first.from}'s old reply appears to come from ballot ${first.voted}.`
-          : phrase`The replies show that ${commandPhrase(name)} cannot have been committed on the fast path.`,
+          : !allRulesOn(here.rules)
+            ? phrase`The replies show no sign that ${commandPhrase(name)} was committed on the fast path.`
+            : phrase`The replies show that ${commandPhrase(name)} cannot have been committed on the fast path.`,
       { section: "§4.6" },
     );
   },
@@ -86,7 +88,8 @@ export const why = {
     ),
   findsNothing: (name: string, here: Here) =>
     here.explain(
-      () => phrase`No replica in the quorum has seen ${commandPhrase(name)}, so it cannot have been committed.`,
+      () =>
+        phrase`No replica in the quorum has seen ${commandPhrase(name)}${allRulesOn(here.rules) ? ", so it cannot have been committed" : ""}.`,
       { section: "§4.3.1" },
     ),
   suspectsFastPath: (name: string, here: Here) =>

@@ -1,5 +1,5 @@
 // Why each handler in protocol.ts acts as it does. Nothing here changes a run.
-import { type NodeId, nodeList, type Phrase, phrase, ruleRef } from "../lab-kit";
+import { allRulesOn, type NodeId, nodeList, phrase, type Phrase, ruleRef } from "../lab-kit";
 import {
   type Acceptor,
   coordinator,
@@ -18,9 +18,12 @@ const whyFourVotes =
 
 function explainSelection({ value, latest, values, possible }: Selection, { rules }: Here): Phrase {
   const picked = valuePhrase(value);
-  if (values.length === 1) return phrase`only ${picked} received votes in ${roundOf(latest)}`;
+  if (values.length === 1)
+    return phrase`only ${picked} ${allRulesOn(rules, ["choice", "fastQuorum"]) ? "received votes" : "is reported"} in ${roundOf(latest)}`;
   if (!rules.choice)
     return phrase`both values are candidates. ${ruleRef("choice")} is off, so ${picked} is picked arbitrarily`;
+  if (possible.length === 0 && !allRulesOn(rules))
+    return phrase`the reports favour neither ${values.map(nameOf).join(" nor ")}`;
   if (possible.length === 0)
     return phrase`neither ${values.map(nameOf).join(" nor ")} can have been chosen, so any value is safe`;
   return possible.length === 1

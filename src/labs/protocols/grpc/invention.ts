@@ -21,7 +21,7 @@ const outage: Outage<GrpcTypes> = {
       title: "Wait longer",
       text: "Double the deadline, and report a failure only after that.",
       reason:
-        "That makes it rarer, but a reply can miss any deadline. A client that stops waiting still does not know what the server did.",
+        "The network simply held the reply for longer. That is rarer, but a reply can miss any deadline. A client that stops waiting still does not know what the server did.",
       settings: { deadline: 800 },
     },
     afresh: {

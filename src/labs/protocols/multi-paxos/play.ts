@@ -1,5 +1,6 @@
 // The parliament's free play: a sentence for any state, and the challenges. The cases are tried in order of importance.
 import {
+  type FirstMoves,
   formatCount,
   type FreePlay,
   joinList,
@@ -211,11 +212,73 @@ function isAboutToAnnounce(view: ParliamentView): boolean {
   return informed.length === 1 && arriving(view, "Success").length > 0;
 }
 
+/** Returns the only leader while it is idle, whether it was elected in this turn, and whether it has added an item. */
+function idleLeader(view: ParliamentView) {
+  const [id, rival] = presidentsIn(view);
+  const reign = id === undefined ? undefined : view.stateOf(id).reign;
+  if (id === undefined || rival !== undefined || !reign || !hasMajority(id, view)) return undefined;
+  if (reign.polls.length > 0 || arriving(view, "Success").length > 0) return undefined;
+  const own = view.played.filter(({ node }) => node === id);
+  return {
+    id,
+    isNew: own.some(({ previous }) => previous.stateOf(id).reign?.ballot !== reign.ballot),
+    hasAdded: own.some(
+      ({ request, previous }) => request?.type === "pass" && previous.stateOf(id).reign?.ballot === reign.ballot,
+    ),
+  };
+}
+
+const firstMoves: FirstMoves<Parliament> = [
+  (view) => {
+    const leader = idleLeader(view);
+    return (
+      leader &&
+      !leader.hasAdded && {
+        title: "One list, agreed entry by entry",
+        text: "Each entry is a separate run of Paxos. But the leader already has its promises, so watch how few messages the next one takes.",
+        move: addAt(leader.id, view),
+      }
+    );
+  },
+  (view) => {
+    const leader = idleLeader(view);
+    return (
+      leader?.hasAdded &&
+      !repairOf(view) && {
+        title: "One round trip. What if the leader dies?",
+        text: "The leader went straight to the vote. A successor will need promises of its own.",
+        move: { kind: "crash", node: leader.id },
+      }
+    );
+  },
+  (view) => {
+    const leader = idleLeader(view);
+    return (
+      leader?.isNew && {
+        title: latinise(`${leader.id} has been elected`),
+        text: "It asked a majority for promises, and for their votes on any open entries. Must it ask again for the next item?",
+        move: addAt(leader.id, view),
+      }
+    );
+  },
+  (view) => {
+    const leader = idleLeader(view);
+    return (
+      leader?.isNew &&
+      leader.hasAdded && {
+        title: "Ask for promises once, then just vote",
+        text: "One round of promises covers every later entry. For as long as a leader keeps its majority, each entry takes a single round trip.",
+      }
+    );
+  },
+];
+
 export const play: FreePlay<Parliament> = {
   values: ({ nodes }) => ({ ballotMax: 9999, writes: 999, reads: 999, presidents: nodes.length }),
   settings: ["priests", "reading", "site", "detection"],
   losesMessages: true,
   suspectsAfter: 100,
+  firstMoves,
   challenges: {
     twoLeaders: {
       title: "Get two leaders at once",

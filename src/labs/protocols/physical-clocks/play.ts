@@ -1,5 +1,6 @@
 // Free play: one sentence for any state, and the challenges.
 import {
+  type FirstMoves,
   type FreePlay,
   joinList,
   type Move,
@@ -123,6 +124,58 @@ function describeContagion(view: ClocksView): WinReport {
   };
 }
 
+/** Returns the calls that have been answered in this turn, each with the time between its two timestamps. */
+const answeredCalls = ({ played }: ClocksView) =>
+  played.flatMap(({ kind, envelope, stateOf }) =>
+    kind === "deliver" && envelope?.message.type === "call"
+      ? { from: envelope.from, to: envelope.to, gap: (stateOf(envelope.to).stamp ?? 0) - envelope.message.stamp }
+      : [],
+  );
+
+/** Returns whether nothing is broken, no clock has been set by hand, and no call is under way. */
+const isUndisturbed = (view: ClocksView): boolean =>
+  !repairOf(view) &&
+  view.played.every(({ kind }) => kind !== "clock") &&
+  view.nodes.every((id) => !view.stateOf(id).calling) &&
+  view.inFlight.every(({ message }) => message.type !== "call");
+
+const firstMoves: FirstMoves<PhysicalTypes> = [
+  (view) => {
+    const sorted = view.nodes.toSorted((a, b) => errorOf(a, view) - errorOf(b, view));
+    return (
+      isUndisturbed(view) && {
+        title: "Can drifting clocks order a telephone call?",
+        text: "Messages pull the slow clocks forward, but a call adjusts none. Start with the easy direction, from the clock that is furthest behind.",
+        move: telephone(sorted[0] ?? "", sorted.at(-1) ?? ""),
+      }
+    );
+  },
+  (view) => {
+    const call = answeredCalls(view).at(-1);
+    return (
+      isUndisturbed(view) &&
+      call &&
+      call.gap > 0 && {
+        title: "In order. What about the other way?",
+        text: `By the clocks, ${call.to} answered ${formatSpan(call.gap)} after ${call.from} called. If ${call.to}'s clock is too far ahead, a call back will seem to be answered before it is made.`,
+        move: telephone(call.to, call.from),
+      }
+    );
+  },
+  (view) => {
+    const calls = answeredCalls(view);
+    const isMutual = calls.some((one) => calls.some(({ from, to }) => from === one.to && to === one.from));
+    return (
+      isUndisturbed(view) &&
+      isMutual &&
+      calls.every(({ gap }) => gap > 0) && {
+        title: "Close enough is enough",
+        text: "Both calls were stamped in order. If messages keep the clocks closer together than the time that any news takes to travel, even a cause outside the system gets the earlier timestamp.",
+      }
+    );
+  },
+];
+
 export const play: FreePlay<PhysicalTypes> = {
   from: "together#again",
   values: ({ settings }) => ({ calls: 999, messages: settings.messages > 0 ? 1000 : 0 }),
@@ -134,6 +187,7 @@ export const play: FreePlay<PhysicalTypes> = {
     if (move.kind === "request" && move.request.type === "call") return `Let ${move.node} call ${move.request.to}`;
     return move.kind === "clock" && move.by === hour ? `Set ${move.node}'s clock an hour ahead` : undefined;
   },
+  firstMoves,
   challenges: {
     anomaly: {
       title: "Have a call answered before it is made",

@@ -22,7 +22,10 @@ export async function exportedMishaps({
     text: `${said} ${why}`,
     link: run && (await writeRunLink("", run)),
   }));
-  const repairs = invented.map(({ rule, text, remark }) => ({ context: rule.section, text: `${text} ${remark}` }));
+  const repairs = invented.map(({ rule, text, remark }) => ({
+    context: rule?.section ?? "",
+    text: `${text} ${remark}`,
+  }));
   return [
     { title: mishapTitles.invented, items: repairs },
     { title: mishapTitles.crossedOut, items: await Promise.all(broken) },

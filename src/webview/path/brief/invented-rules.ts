@@ -8,7 +8,8 @@ import { storedInvention } from "../../platform/wins";
 export interface InventedRule {
   readonly key: string;
   readonly lab: string;
-  readonly rule: ProtocolRule;
+  /** Undefined for the remedy of an outage. */
+  readonly rule: ProtocolRule | undefined;
   /** The repair that the reader kept. */
   readonly text: string;
   /** Relates it to the paper's rule, and names the repairs that failed first. */
@@ -22,8 +23,8 @@ export const inventedLabs = (scenes: readonly Scene[]): readonly string[] =>
   );
 
 export function inventedRules(lab: Lab, presenter: Presenter): readonly InventedRule[] {
-  const { design = [], beaten = [] } = storedInvention(lab.id).get() ?? {};
-  return repairsIn(lab, design).map(({ rule, proposal, text }) => {
+  const { design = [], beaten = [], remedy } = storedInvention(lab.id).get() ?? {};
+  const repairs = repairsIn(lab, design).map(({ rule, proposal, text }) => {
     const rivals = flawsOf(lab).find((flaw) => flaw.rule === rule)?.repairs ?? [];
     const failures = rivals
       .filter(({ id }) => beaten.includes(id))
@@ -37,4 +38,9 @@ export function inventedRules(lab: Lab, presenter: Presenter): readonly Invented
       remark: applyVocabulary([relation, ...failures].join(" "), presenter),
     };
   });
+  const outage = lab.invention?.outage;
+  const kept = outage?.remedies.find(({ id }) => id === remedy);
+  if (!outage || !kept) return repairs;
+  const words = { text: applyVocabulary(kept.text, presenter), remark: applyVocabulary(outage.lesson, presenter) };
+  return [...repairs, { key: `${lab.id} outage`, lab: lab.id, rule: undefined, ...words }];
 }

@@ -31,10 +31,10 @@ export function MishapLists({ invented, crossedOut, wrongGuesses, pane, play, op
             {invented.map(({ key, lab, rule, text, remark }) => (
               <Entry
                 key={key}
-                place={rule.section}
+                place={rule?.section ?? ""}
                 quotation={<>{text}</>}
                 action="See why"
-                act={() => play({ lab, id: rule.id })}
+                act={rule && (() => play({ lab, id: rule.id }))}
               >
                 {remark}
               </Entry>
@@ -98,7 +98,7 @@ interface EntryProps {
   readonly isPrivate?: boolean;
   readonly quotation: JSX.Element;
   readonly action: string;
-  readonly act: () => void;
+  readonly act: (() => void) | undefined;
   readonly children: ComponentChildren;
 }
 
@@ -113,9 +113,11 @@ function Entry({ place, isPrivate = false, quotation, action, act, children }: E
       <p id={id}>{quotation}</p>
       <p class="path-meta">
         {children}{" "}
-        <Button variant="link" class="in-sentence" aria-describedby={id} onClick={act}>
-          {action}
-        </Button>
+        {act && (
+          <Button variant="link" class="in-sentence" aria-describedby={id} onClick={act}>
+            {action}
+          </Button>
+        )}
       </p>
     </li>
   );

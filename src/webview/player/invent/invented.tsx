@@ -90,7 +90,12 @@ export function Invented(props: InventedProps): JSX.Element {
   }, []);
   useEffect(() => {
     if (!isInvented(lab, game)) return;
-    storedInvention(lab.id).set({ design: [...design], beaten: [...beaten], finishedAt: Date.now() });
+    storedInvention(lab.id).set({
+      design: [...design],
+      beaten: [...beaten],
+      remedy: game.pastOutage?.remedy,
+      finishedAt: Date.now(),
+    });
   }, [game]);
   return (
     <>

@@ -350,6 +350,11 @@ it("blames a rule that the settings break", () => {
   expect(outcome(make(make(small, "Add lamp at A"), "Read at C")).text).toContain("without “R + W is greater than N”");
 });
 
+it("does not blame such a rule for a win that violates nothing", () => {
+  const won = demonstrate(startDemonstration(findLab("dynamo")!, "resurrected", [], { readNodes: 1, writeNodes: 1 }));
+  expect(outcome(openTurn(won)).text).toMatch(/It took the setting “[^”]*”\.$/);
+});
+
 it("names Raft's loop of elections, which Pre-Vote ends", () => {
   const afterCut = (preVote: boolean) =>
     outlookOf(

@@ -31,7 +31,8 @@ export async function paneFaults(): Promise<readonly string[]> {
       [left + width / 2, top + 2],
       [left + width / 2, bottom - 2],
     ] as const;
-    if (edges.some(([x, y]) => !own.contains(document.elementFromPoint(x, y)))) report(one, "is clipped or covered");
+    const cover = edges.map(([x, y]) => document.elementFromPoint(x, y)).find((hit) => !own.contains(hit));
+    if (cover !== undefined) report(one, `is clipped, or covered by ${cover?.outerHTML.slice(0, 60)}`);
     if (one.matches("button") && (one.scrollWidth > one.clientWidth + 1 || one.scrollHeight > one.clientHeight + 2))
       report(one, "is too small for its label");
   }

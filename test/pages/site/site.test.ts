@@ -570,6 +570,7 @@ test("on a phone, a tap cuts the line under it, the rules open in sight, and no 
 
   await page.getByRole("button", { name: "Invent it" }).tap();
   await page.getByRole("button", { name: "Attack my design" }).tap();
+  await page.getByRole("button", { name: "Skip to the end" }).tap();
   const repairs = page.locator(".invent-hand > button");
   await repairs.first().waitFor();
   const overflows = await repairs.evaluateAll((all) => all.map((one) => one.scrollHeight - one.clientHeight));

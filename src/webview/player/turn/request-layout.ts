@@ -44,7 +44,7 @@ const totalOf = (slots: readonly Slot[]): number => sum(slots.map(({ width }) =>
 const naturalSlots = (offers: readonly Offer[]): readonly Slot[] =>
   offers.map((offer) => ({ ...offer, width: widthOf(offer.text) }));
 
-/** Gives a slot to as many offers as fit. The last of them may wrap, if there are few or that avoids a menu. */
+/** Gives a slot to as many offers as fit. The last of them may wrap, if there are few. */
 function firstSlots(offers: readonly Offer[], room: number): readonly Slot[] {
   for (let count = offers.length; count > 0; count--) {
     const slots = naturalSlots(offers.slice(0, count));
@@ -52,7 +52,7 @@ function firstSlots(offers: readonly Offer[], room: number): readonly Slot[] {
     const spare = room - totalOf(slots) - (isAll ? 0 : MENU_WIDTH);
     if (spare >= 0) return slots.map((slot) => ({ ...slot, width: slot.width + Math.min(spare / count, SLACK_MAX) }));
     const squeezed = slots.map((slot, at) => (at === count - 1 ? { ...slot, width: slot.width + spare } : slot));
-    if ((isAll || count <= 2) && squeezed.every(({ text, width }) => wrappedWidthOf(text) <= width)) return squeezed;
+    if (count <= 2 && squeezed.every(({ text, width }) => wrappedWidthOf(text) <= width)) return squeezed;
   }
   return [];
 }
@@ -117,7 +117,7 @@ function withOffers(group: RequestGroup, { name, offers }: Pick<Owner, "name" | 
   // A new menu's button may take its room from the last slot.
   const last = slots.at(-1);
   const shortfall = menu.length > 0 ? totalOf(slots) + MENU_WIDTH - group.room : 0;
-  if (last && wrappedWidthOf(last.text) > Math.ceil(last.width - shortfall)) menu.unshift(...slots.splice(-1));
+  if (last && wrappedWidthOf(last.text) > last.width - shortfall + PADDING / 2) menu.unshift(...slots.splice(-1));
   // The menu's button stays too.
   return {
     ...group,

@@ -16,6 +16,8 @@ interface RunningProtocol {
 
 interface PaneSession {
   readonly hasLab: (id: string) => boolean;
+  /** Returns the latest of the stored runs of a simulation. */
+  readonly lastRunOf: (lab: string) => Pick<Run, "id" | "target"> | undefined;
   /** Returns the names that the text on screen gives to nodes and values. */
   readonly casts: () => Casts;
 }
@@ -74,7 +76,14 @@ export class Pane implements HandoverPort {
   open(target: LabTarget): void {
     if (!namesOnlyLab(target)) return this.openLink(target);
     if (!this.showsRun && this.handover.state?.lab === target.lab) return this.takeControls();
-    this.#request({ kind: "named", run: this.#begin(target), isOfSession: this.#session.hasLab(target.lab) });
+    const casts = this.#session.casts();
+    const fresh = this.#begin(Object.hasOwn(casts, target.lab) ? { ...target, casts } : target);
+    const { id, target: start } = this.#session.lastRunOf(target.lab) ?? fresh;
+    this.#request({
+      kind: "named",
+      run: { ...fresh, id, target: start },
+      isOfSession: this.#session.hasLab(target.lab),
+    });
   }
 
   openLink(target: LabTarget, proposal?: string): void {

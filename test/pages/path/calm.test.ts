@@ -74,10 +74,7 @@ async function survey() {
       .filter((one) => sizeOf(one) < (one.closest(".turn .stage") && innerHeight < 600 ? 0.85 * 11.99 : 11.99))
       .map(nameOf),
     cut: [...overflowing, ...clipped, ...[...controls, ...all(".turn-prompt")].filter(isOutside)].map(nameOf),
-    // A turn's line about its gestures takes its room from the top of the picture.
-    picture: [x, y - (document.querySelector(".turn-gestures")?.getBoundingClientRect().height ?? 0), width, y + height]
-      .map(Math.round)
-      .join(" "),
+    picture: [x, y, width, y + height].map(Math.round).join(" "),
   };
 }
 

@@ -247,6 +247,18 @@ test("a move is stored at once, and another tab's run does not replace it after 
   await window.page.getByRole("button", { name: /^Node S3, down/ }).waitFor();
 });
 
+test("a simulation that is not pictured starts in the session's cast, and resumes after another", async () => {
+  const { page, call } = await openReadIt(shipped(4), undefined, { viewport });
+  await page.locator(".plan-chart").waitFor();
+  await call("playBeside", { lab: "raft" });
+  await page.getByRole("button", { name: /^Node S3/ }).click();
+  await page.getByRole("button", { name: /^Node S3, down/ }).waitFor();
+  await call("playBeside", { lab: "clocks" });
+  await simulationBeside(page).locator(".player.turn svg").getByText("Cleo").first().waitFor();
+  await call("playBeside", { lab: "raft" });
+  await page.getByRole("button", { name: /^Node S3, down/ }).waitFor();
+});
+
 test("without its PDF, the pane follows our notes on the paper's sections", async () => {
   const { page } = await openReadIt(shipped(3), undefined, { viewport });
   await page.locator(".plan-chart").waitFor();

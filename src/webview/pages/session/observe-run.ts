@@ -10,6 +10,7 @@ import {
   isTurn,
   plainStory,
   type PlayerState,
+  recordingOf,
   type StateProps,
   withProposal,
   backAtRun,
@@ -21,6 +22,7 @@ import { hasMadeItFail } from "../../player/turn/outcome";
 import { update } from "../../player/turn/state";
 import type { SeenFailure } from "../../stage/showing";
 import type { Actions } from "./actions";
+import { violationsUpTo } from "../../../lab-kit/story/violations";
 
 /** Returns the function to call with each state of the run. */
 export function observeRun(
@@ -54,7 +56,10 @@ function asRequested(state: PlayerState, run: Run): PlayerState {
   if (!run.isChallenge) return proposal ? withProposal(worded, proposal) : worded;
   // Under a title of its own, the run counts as a counterexample.
   const branches = state.branches.map((branch) => ({ ...branch, title: "Without the rule" }));
-  return yourTurn({ ...worded, branches, length: state.cursor });
+  // A pair plays on until somebody is harmed, but the first violation is enough to ask for.
+  const violations = violationsUpTo({ ...state, run: recordingOf(state) });
+  const end = Math.min(state.cursor, ...violations.map(({ at }) => at));
+  return yourTurn({ ...worded, branches, cursor: end, length: end });
 }
 
 function withRuleSwitched(state: PlayerState, id: string): PlayerState {

@@ -73,13 +73,17 @@ const openInvention = (state: PlayerState): PlayerState =>
 
 /** Like `openTarget`, but a target that names only the simulation opens its introductory scenario. */
 export function openFirstView(lab: Lab, target: LabTarget): PlayerState {
-  const isBare = Object.entries(target).every(([key, value]) => key === "lab" || key === "tab" || value === undefined);
+  const isBare = Object.entries(target).every(
+    ([key, value]) => key === "lab" || key === "casts" || key === "tab" || value === undefined,
+  );
   return openTarget(lab, isBare ? { ...target, scenario: openingScenario(lab)?.id } : target);
 }
 
 /** Opens the simulation's page. A link that names only the simulation opens its first act, if it has goals. */
 export function openPage(lab: Lab, target: LabTarget): PlayerState {
-  const isBare = Object.entries(target).every(([key, value]) => key === "lab" || value === undefined);
+  const isBare = Object.entries(target).every(
+    ([key, value]) => key === "lab" || key === "casts" || value === undefined,
+  );
   return isBare && lab.play.challenges.length > 0
     ? { ...openTurn(startTurn(lab)), playing: false }
     : openFirstView(lab, target);

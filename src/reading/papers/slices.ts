@@ -6,7 +6,7 @@ export interface PageContent {
   readonly height: number;
   /** The bounds of everything that is drawn, text included. See `inkBoxes`. */
   readonly ink: readonly PageBox[];
-  /** Every piece of horizontal text. A cut must not slip through the space between two words. */
+  /** Every piece of horizontal text, in file order. A cut must not slip through the space between two words. */
   readonly text: readonly PageBox[];
   /** The lines of running text, in the order of the file. They decide where to cut, but never what to keep. */
   readonly prose: readonly PageBox[];
@@ -139,6 +139,13 @@ function inColumns(rows: readonly Row[], { text, prose, middle }: PageContent): 
   const onSide = (boxes: readonly PageBox[], side: "left" | "right"): readonly PageBox[] =>
     boxes.filter(({ left }) => (side === "left" ? left < gutter : left >= gutter));
 
+  /** Authors may stand side by side, clear of the gutter. Unlike a right column, they precede the left in the file. */
+  const bylineRows = (opening: readonly Row[], firstLine: PageBox | undefined): number => {
+    const bodyAt = text.findIndex((box) => firstLine && holds(firstLine, box));
+    const early = onSide(text.slice(0, Math.max(bodyAt, 0)), "right");
+    return opening.findLastIndex((row) => early.some((box) => holds(row, box))) + 1;
+  };
+
   const result: Slice[] = [];
   const add = (kind: Slice["kind"], ink: readonly PageBox[]): void => {
     if (ink.length > 0) result.push({ ...boundsOf(ink), kind });
@@ -150,7 +157,9 @@ function inColumns(rows: readonly Row[], { text, prose, middle }: PageContent): 
     const stretch = rows.slice(start, end);
     const own = stretch.flatMap(linesIn);
     if (Math.max(onSide(own, "left").length, onSide(own, "right").length) < proseLinesMin) continue;
-    const from = widestGap(start, start + stretch.findIndex(hasText));
+    const opening = stretch.slice(0, stretch.findIndex(hasText));
+    const byline = done === 0 && start > 0 ? bylineRows(opening, onSide(own, "left")[0]) : 0;
+    const from = widestGap(start + byline, start + opening.length);
     const to = widestGap(start + stretch.findLastIndex(hasText) + 1, end);
     const cutsParagraph = (at: number, outer: number): boolean => gapAbove(at) < blockGapMin && hasText(rows[outer]);
     if (cutsParagraph(from, from - 1) || cutsParagraph(to, to)) return undefined;

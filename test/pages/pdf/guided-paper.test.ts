@@ -168,8 +168,9 @@ test("a plan is read in a panel of any size, with notes beside it", async () => 
   });
 });
 
-test("steps can be taken before the paper's text has been read", async () => {
-  const { page, call } = await openGuided({
+/** The paper's text is not read until the page gets a "release" event. */
+const openUnread = () =>
+  openGuided({
     prepare: async (slow) => {
       await slow.addInitScript(() => {
         const released = new Promise((release) => addEventListener("release", release));
@@ -178,6 +179,20 @@ test("steps can be taken before the paper's text has been read", async () => {
       });
     },
   });
+
+test("a reader who scrolls before the paper's text has been read stays there", async () => {
+  const { page } = await openUnread();
+  await line(page, "1 Introduction").waitFor();
+  await page.locator(".sheets").hover();
+  await page.mouse.wheel(0, 5000);
+  await eventually(() => scrollTop(page)).toBeGreaterThan(900);
+  await page.evaluate(() => dispatchEvent(new Event("release")));
+  await page.locator(".slices").first().waitFor();
+  expect(await scrollTop(page)).toBeGreaterThan(900);
+});
+
+test("steps can be taken before the paper's text has been read", async () => {
+  const { page, call } = await openUnread();
 
   await step("a step says that its section is being found, and is then scrolled to", async () => {
     for (const name of ["Done with §1", "Done with §2.1"]) await page.getByRole("button", { name }).click();

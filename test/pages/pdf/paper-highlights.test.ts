@@ -124,7 +124,7 @@ test("on a Mac, passages are highlighted, adjusted, coloured and listed", async 
       const list = besideText(page);
       const rows = (): Promise<string[]> => list.locator(".note-quote").allTextContents();
       await eventually(rows).toEqual([`“${first}”`, `“${third}”`]);
-      expect(await list.getByRole("radio", { checked: true }).first().getAttribute("title")).toBe("Green");
+      expect(await list.locator(".swatch[type=radio]:checked").first().getAttribute("title")).toBe("Green");
       await list.getByRole("checkbox", { name: "Only yellow" }).click();
       await eventually(rows).toEqual([expect.stringContaining(third)]);
       await page.locator(".sheets").evaluate((sheets) => sheets.scrollTo(0, sheets.scrollHeight));

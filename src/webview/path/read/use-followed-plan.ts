@@ -53,7 +53,9 @@ export function useFollowedPlan(
   };
   // A paper without a guide opens on its first page, or where it was left, rather than at a section.
   const opensAsLeft = !hasWrittenPlan && (paper.state.details !== undefined || step.id === ids[0]);
-  const isPlaced = paper.state.step === step.id || (opensAsLeft && !ids.includes(paper.state.step ?? ""));
+  const scrolledAt = useEarlyScroll(paper, step.id, ranges === undefined);
+  const staysPut = opensAsLeft || scrolledAt === step.id;
+  const isPlaced = paper.state.step === step.id || (staysPut && !ids.includes(paper.state.step ?? ""));
   const previous = useRef(step.id);
   // A step reached by scrolling is already placed. The note then stays open, as its writer may be looking something up.
   useLayoutEffect(() => {
@@ -71,9 +73,12 @@ export function useFollowedPlan(
     if (isPlaced) return;
     focusPages(paper);
     if (!range) return;
-    // Do not scroll if the reader is resuming in the middle of this section.
+    // Do not scroll if the reader is resuming in the middle of this section, nor past the title and the abstract.
+    const startsAtTitle =
+      paper.viewer.view.page === 1 && (step.number === "1" || /^introduction/i.test(step.title ?? ""));
     const isResuming =
-      paper.state.step === undefined && navigation.visibleLines().some((line) => isInRange(line, range));
+      paper.state.step === undefined &&
+      (startsAtTitle || navigation.visibleLines().some((line) => isInRange(line, range)));
     actions.reach({ step: step.id });
     setSkipped(undefined);
     if (!isResuming) navigation.scrollToLine(range.start);
@@ -87,6 +92,26 @@ export function useFollowedPlan(
     resume,
     scrolled: () => follow(shown),
   };
+}
+
+/** Returns the step during which the reader last scrolled the pages, while the sections were still being found. */
+function useEarlyScroll(
+  { elements: { scroller } }: PaperController,
+  step: string,
+  isEarly: boolean,
+): string | undefined {
+  const scrolledAt = useRef<string | undefined>(undefined);
+  useLayoutEffect(() => {
+    if (!isEarly) return undefined;
+    const listening = new AbortController();
+    const options = { signal: listening.signal, passive: true };
+    const record = (): void => void (scrolledAt.current = step);
+    // The viewer scrolls too, as it restores a position, so a scroll counts only after some input.
+    for (const input of ["wheel", "pointerdown", "keydown"])
+      scroller.addEventListener(input, () => scroller.addEventListener("scroll", record, options), options);
+    return () => listening.abort();
+  }, [step, isEarly]);
+  return scrolledAt.current;
 }
 
 /** Lets the keys scroll the paper, unless the reader is typing or working outside this page. */

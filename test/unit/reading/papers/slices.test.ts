@@ -158,3 +158,15 @@ it("ink is whatever is not white, however pale, and nearby marks are joined", ()
   const data = [...rows.join("")].flatMap((mark) => [255, 255, { "#": 0, ".": 240 }[mark] ?? 255, 255]);
   expect(inkBoxes({ data, width: 10, height: 4 })).toEqual([box(1, 1, 3, 2), box(8, 2, 1, 2)]);
 });
+
+it("authors who stand side by side stay with the title, but a figure above the right column stays there", () => {
+  const at = (left: number, top: number, width = 240) => ({ left, top, right: left + width, bottom: top + 9 });
+  const [left = [], right = []] = [50, 320].map((x) => [200, 212, 224, 236].map((y) => at(x, y)));
+  const [title, one, other] = [at(180, 100), at(120, 170, 80), at(400, 170, 80)];
+  const holderOfOther = (text: readonly (typeof title)[]) =>
+    slicePage({ height: 792, ink: text, text, prose: [...left, ...right], heads: [], sideways: [], middle: 305 }).find(
+      (slice) => slice.right > other.right && slice.bottom > other.bottom,
+    )?.kind;
+  expect(holderOfOther([title, one, other, ...left, ...right])).toBe("wide");
+  expect(holderOfOther([title, one, ...left, other, ...right])).toBe("right");
+});

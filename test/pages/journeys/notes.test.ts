@@ -66,7 +66,10 @@ test("notes in the group's folder are exported, imported, linked to and saved", 
       world.answer = () => `vscode://idsrg.reading-group/${link}`;
       await window.run("idsrg.openLink");
       const focused = () =>
-        document.activeElement?.closest<HTMLElement>("[data-note]")?.dataset["note"] ?? document.activeElement?.id;
+        document.activeElement?.closest<HTMLElement>("[data-note]")?.dataset["note"] ??
+        document.activeElement?.closest(".think-point")?.querySelector<HTMLElement>("[data-slot-point]")?.dataset[
+          "slotPoint"
+        ];
       expect(await window.page.evaluate(focused)).toBe(target);
     });
 

@@ -32,7 +32,7 @@ export function PaneView({ pane, startsLowered, renderRun, embed }: PaneProps): 
   useLayoutEffect(() => shown && onFreeEscape(pane.follow), [shown?.id]);
   if (!run && !passage) return null;
   return (
-    <aside class="pane" aria-label="Pane" ref={root}>
+    <aside class="session-pane" aria-label="Pane" ref={root}>
       {shown && (
         <section class="simulation-beside" aria-label="Simulation" tabIndex={-1}>
           {renderRun(shown)}

@@ -89,7 +89,7 @@ export const folderOrder: Readonly<Record<string, readonly string[]>> = {
     "pdf",
     "guide",
     "scenes",
-    "path",
+    "session",
     "meeting",
     "pages",
     "site",

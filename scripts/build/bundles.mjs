@@ -154,7 +154,7 @@ const pages = [
   { entryPoints: ["src/webview/platform/privacy-filter.ts"], outdir: "dist/webview", ...page, format: "esm" },
   // We use none of the images in pdf.js's style sheet.
   {
-    entryPoints: { paper: "src/webview/path/read/read-paper.css" },
+    entryPoints: { paper: "src/webview/session/paper/read-paper.css" },
     outdir: "dist/webview",
     loader: { ".svg": "empty", ".gif": "empty" },
     plugins: [pageStylesOnlyPlugin],

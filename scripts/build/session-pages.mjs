@@ -20,8 +20,8 @@ const pages = {
 const parts = {
   players: "src/webview/figures/players.tsx",
   stage: "src/webview/stage/stage-view.tsx",
-  "read-it": "src/webview/path/read/read-it.tsx",
-  think: "src/webview/path/lazy-think.ts",
+  "read-it": "src/webview/session/paper/read-it.tsx",
+  think: "src/webview/session/lazy-think.ts",
   meeting: "src/webview/meeting/meeting-view.tsx",
   "run-view": "src/webview/pages/session/run-view.tsx",
   paper: "src/webview/pdf/paper-controller.tsx",

@@ -11,7 +11,7 @@ import { MinutesStore } from "../../src/webview/meeting/minutes-store";
 import { draftFromNote } from "../../src/webview/notes/note-drafts";
 import { NoteService } from "../../src/webview/notes/note-service";
 import { visibleNotes } from "../../src/webview/notes/notes-state";
-import { WrittenAnswer } from "../../src/webview/path/written-answer";
+import { WrittenAnswer } from "../../src/webview/session/written-answer";
 import { DraftJournal } from "../../src/webview/platform/draft-journal";
 import { browserNotes } from "../../src/webview/site/browser-notes";
 import { DraftStore } from "../../src/wire/drafts/draft-store";

@@ -9,7 +9,7 @@ import type { GuideCasts } from "../../reading/scenes/scene";
 import type { DraftStore } from "../../wire/drafts/draft-store";
 import type { meetingEditorContract } from "../../wire/meeting";
 import type { RpcParams } from "../../wire/rpc";
-import type { OpenPapers } from "../path/step-props";
+import type { OpenPapers } from "../session/step-props";
 import type { ReadableStore, Store } from "../platform/store";
 import type { MinutesStore } from "./minutes-store";
 

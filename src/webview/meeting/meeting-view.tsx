@@ -7,7 +7,7 @@ import { type LeftOver, leftOverLists } from "../../reading/meeting/recap";
 import { editionWarning } from "../../reading/meeting/running-order";
 import { fixedTopics } from "../../reading/meeting/stop-topics";
 import { castsFor } from "../../reading/scenes/scene";
-import { rendered } from "../path/step-props";
+import { rendered } from "../session/step-props";
 import { DrawingView } from "../stage/scene-still";
 import { EndView } from "./end-view";
 import { Heading } from "./heading";

@@ -17,7 +17,7 @@ import { home, uriOf } from "../../stand-in/window";
 import { folder, openWorkspace, type Workspace } from "./workspace";
 import { pathNotStarted } from "../../../src/reading/path/progress";
 import { progressEntries } from "../../../src/reading/path/progress-changes";
-import { withBrokenRule } from "../../../src/webview/path/brief/broken-rules";
+import { withBrokenRule } from "../../../src/webview/session/notes/broken-rules";
 import { openOverview, openPart, openRow } from "../../e2e/path-bar";
 
 const groupPage = readFileSync(join(import.meta.dirname, "../../unit/importer/group-page.md"), "utf8");

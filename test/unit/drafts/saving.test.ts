@@ -4,7 +4,7 @@ import type { NoteChange } from "../../../src/reading/notes/note-change";
 import { draftFromNote } from "../../../src/webview/notes/note-drafts";
 import { NoteService } from "../../../src/webview/notes/note-service";
 import { visibleNotes } from "../../../src/webview/notes/notes-state";
-import { WrittenAnswer } from "../../../src/webview/path/written-answer";
+import { WrittenAnswer } from "../../../src/webview/session/written-answer";
 import { browserNotes } from "../../../src/webview/site/browser-notes";
 import type { Note, NoteDraft } from "../../../src/wire/note";
 import { MemoryStorage, openTab, settled } from "./memory-storage";

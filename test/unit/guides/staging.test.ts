@@ -16,7 +16,7 @@ import { parseSession } from "../../../src/reading/session/parse-session";
 import { fitChartLegibly } from "../../../src/views/chart/drawing";
 import { RunIndex } from "../../../src/views/run-index";
 import { hueOf } from "../../../src/views/diagram/shape-marks";
-import { brokenRules, withBrokenRule } from "../../../src/webview/path/brief/broken-rules";
+import { brokenRules, withBrokenRule } from "../../../src/webview/session/notes/broken-rules";
 
 const source = `---
 id: own

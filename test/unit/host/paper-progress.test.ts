@@ -9,7 +9,7 @@ import type { ProgressChange } from "../../../src/reading/path/progress-changes"
 import { progressScope, sharedPapers } from "../../../src/reading/papers/session-papers";
 import type { Note } from "../../../src/reading/notes/note";
 import { asShown, isShared } from "../../../src/reading/notes/shared-notes";
-import { ProgressSync } from "../../../src/webview/path/progress-sync";
+import { ProgressSync } from "../../../src/webview/session/progress-sync";
 import { browserProgress } from "../../../src/webview/site/browser-progress";
 import { MemoryStore } from "./memory-store";
 import { shippedCatalogue } from "./shipped-catalogue";

@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { withoutPrivateParts } from "../../../src/reading/publishing/private-fields";
-import { withSection } from "../../../src/webview/path/brief/with-section";
+import { withSection } from "../../../src/webview/session/notes/with-section";
 
 it("names a question's section once", () => {
   expect(withSection("Why is this safe?\n", "§5.3")).toBe("Why is this safe? (§5.3)");

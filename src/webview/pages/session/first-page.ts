@@ -2,7 +2,7 @@
 // will show it, and only then loads that page, which takes over the viewer. Keep this bundle small.
 import * as z from "zod/mini";
 import { firstPageContract, paperViewportSchema } from "../../../wire/paper-viewport";
-import { storedLayout } from "../../path/read/stored-layout";
+import { storedLayout } from "../../session/paper/stored-layout";
 import { createPaperElements } from "../../pdf/paper-elements";
 import { openPdf } from "../../pdf/pdf";
 import { prestartPdfWorker } from "../../pdf/start-pdf-worker";

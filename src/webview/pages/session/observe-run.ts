@@ -3,7 +3,7 @@ import { deepEqual } from "../../../kernel/canonical";
 import type { PathProgress } from "../../../reading/path/progress";
 import { formatPhrase } from "../../../views/presenter";
 import type { Run } from "../../pane/state";
-import { withBrokenRule } from "../../path/brief/broken-rules";
+import { withBrokenRule } from "../../session/notes/broken-rules";
 import { rulesInPlay } from "../../player/rules-in-play";
 import { runForLink } from "../../player/share/share";
 import {

@@ -4,7 +4,7 @@ import type { ReadStep } from "../../../reading/path/path";
 import { type PathProgress, withStepOpen } from "../../../reading/path/progress";
 import { stepAt } from "../../../reading/path/guide-passages";
 import type { PaperRequest } from "../../../wire/paper";
-import type { OpenPapers } from "../../path/step-props";
+import type { OpenPapers } from "../../session/step-props";
 import type { Store } from "../../platform/store";
 import { type PageEvent, shownReading, type State } from "./state";
 

@@ -9,7 +9,7 @@ import type { LabTarget, SavedLab } from "../../../wire/run";
 import type { UserLabCode } from "../../../wire/user-lab-code";
 import { countMoves, type Run } from "../../pane/state";
 import { withStoredRun } from "../../pane/stored-runs";
-import { guessStore } from "../../path/proposals/guesses";
+import { guessStore } from "../../session/discussion/guesses";
 import type { HostConnection } from "../../platform/connection";
 import { createStore, type ReadableStore, useStore } from "../../platform/store";
 import { describeProblem } from "../../player/code/user-code";

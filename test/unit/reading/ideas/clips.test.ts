@@ -1,6 +1,6 @@
 import { expect, it } from "vitest";
 import { labs } from "../../../../src/labs";
-import { openIdeaRun, secondsOf } from "../../../../src/webview/path/ideas/idea-run";
+import { openIdeaRun, secondsOf } from "../../../../src/webview/session/ideas/idea-run";
 import { momentIndices } from "../../../../src/webview/player/state/moments";
 import { shippedIdeas } from "./shipped-ideas";
 

@@ -9,7 +9,7 @@ import type { CheckStep } from "../../../reading/path/path";
 import type { PaperState } from "../../pdf/paper-state";
 import { FigureView } from "../../pdf/previews/figure-view";
 import { Button, IconButton } from "../../ui/button";
-import { usePaper } from "../read/use-paper";
+import { usePaper } from "../paper/use-paper";
 import type { PathHost, StepProps } from "../step-props";
 import { TextAction } from "../text-action";
 

@@ -1,7 +1,7 @@
 // A reader's answers to "Would this work?", as progress stores them.
 import { expect, it } from "vitest";
 import { pathNotStarted } from "../../../../src/reading/path/progress";
-import { guessOn, withGuess } from "../../../../src/webview/path/proposals/guesses";
+import { guessOn, withGuess } from "../../../../src/webview/session/discussion/guesses";
 
 const proposal = { lab: "paxos", id: "skip" };
 

@@ -21,7 +21,7 @@ import { presenterWithVocabulary } from "../../player/state/selectors";
 import { headlineOf } from "../../player/story/headline";
 import { guidePair, switchFor } from "../../stage/guide-pair";
 import { linkToClip } from "../../stage/clip-link";
-import { guessOn, proposalKey } from "../proposals/guesses";
+import { guessOn, proposalKey } from "../discussion/guesses";
 import { brokenRules, referencesIn } from "./broken-rules";
 import { inventedLabs, type InventedRule, inventedRules } from "./invented-rules";
 

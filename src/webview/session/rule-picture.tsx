@@ -12,8 +12,8 @@ import { switchFor } from "../stage/guide-pair";
 import type { SeenFailure, StageProps } from "../stage/showing";
 import { SwitchScene } from "../stage/switch-scene";
 import { Button } from "../ui/button";
-import { withBrokenRule } from "./brief/broken-rules";
-import { guessStore } from "./proposals/guesses";
+import { withBrokenRule } from "./notes/broken-rules";
+import { guessStore } from "./discussion/guesses";
 import type { StepProps } from "./step-props";
 
 export interface CrossedOutRule {

@@ -9,7 +9,7 @@ import { announceFailure } from "../../ui/status";
 import { useLoaded } from "../../ui/use-loaded";
 import { AnswerField } from "../answer-field";
 import { TextAction } from "../text-action";
-import { AskForm, Receipt } from "../brief/ask-form";
+import { AskForm, Receipt } from "../notes/ask-form";
 import { type AnswerState, useAnswer } from "../use-answer";
 import { askKey, type StepProps } from "../step-props";
 import { sectionName } from "./step-facts";

@@ -6,7 +6,7 @@ import { newNoteId } from "../notes/note-drafts";
 import { noteKindLabels } from "../notes/note-kinds";
 import { useStore } from "../platform/store";
 import { announce } from "../ui/status";
-import { DraftForm } from "./brief/draft-form";
+import { DraftForm } from "./notes/draft-form";
 import type { PathHost } from "./step-props";
 import { makesNotePrivate } from "../../reading/publishing/privacy";
 import { AudienceRow } from "../notes/note-audience";

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { pathNotStarted, type PathProgress, withStepDone, withStepOpen } from "../../../../src/reading/path/progress";
 import type { ProgressChange } from "../../../../src/reading/path/progress-changes";
-import { ProgressSync } from "../../../../src/webview/path/progress-sync";
+import { ProgressSync } from "../../../../src/webview/session/progress-sync";
 
 it("resends a newer change that failed, although an older change to the same entry was confirmed", async () => {
   const sent: (readonly ProgressChange[])[] = [];

@@ -1,6 +1,6 @@
 // Lazily imports the bundles with the guided path's steps. The browser caches the modules.
 import { importWithRetry } from "../platform/import-with-retry";
-import type * as ReadIt from "./read/read-it";
+import type * as ReadIt from "./paper/read-it";
 import type * as Think from "./lazy-think";
 
 /** Both reject with a user-facing message. */

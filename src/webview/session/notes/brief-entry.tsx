@@ -13,7 +13,7 @@ import { Button } from "../../ui/button";
 import { announceFailure } from "../../ui/status";
 import { Alert } from "../../ui/alert";
 import { AnswerField } from "../answer-field";
-import { EditableNote } from "../read/editable-note";
+import { EditableNote } from "../paper/editable-note";
 import { useAnswer } from "../use-answer";
 import { AreaPicture } from "../area-picture";
 import { answerTo } from "../guide-excerpt";

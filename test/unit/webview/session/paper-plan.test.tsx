@@ -4,11 +4,11 @@ import { render } from "preact-render-to-string";
 import { expect, it, vi } from "vitest";
 import { renderPath } from "../../../../src/reading/path/render-path";
 import { readSeason } from "../../../../src/reading/session/read-season";
-import { PaperPlan } from "../../../../src/webview/path/read/paper-plan";
+import { PaperPlan } from "../../../../src/webview/session/paper/paper-plan";
 import { Pane } from "../../../../src/webview/pane/pane";
 
-vi.mock("../../../../src/webview/path/read/get-paper", () => ({ GetPaper: () => null }));
-vi.mock("../../../../src/webview/path/read/section-notes", () => ({ SectionNotes: () => null }));
+vi.mock("../../../../src/webview/session/paper/get-paper", () => ({ GetPaper: () => null }));
+vi.mock("../../../../src/webview/session/paper/section-notes", () => ({ SectionNotes: () => null }));
 
 const registry = { lab: () => undefined, ids: [] };
 

@@ -519,3 +519,10 @@ it("both sides of an earlier release's anchors are read while Git's markers are 
     "n-b": { created: "n-b", x: 1 },
   });
 });
+
+it("a box that was ticked by hand stays ticked, whichever side of a sync conflict it is on", () => {
+  const open = read(add(none, first, { kind: "todo", body: "Check the proof" }));
+  const ticked = open.map((note) => ({ ...note, done: true }));
+  expect(changesFromCopy(open, ticked).edits.map(({ fields }) => fields)).toEqual([{ done: true }]);
+  expect(changesFromCopy(ticked, open).edits).toEqual([]);
+});

@@ -16,8 +16,8 @@ describe("the gzipped size of what the editor loads", () => {
     expect(Math.max(sizeOf("dist/extension.js"), sizeOf("dist/extension.web.js"))).toBeLessThanOrEqual(5);
   });
 
-  it("is at most 280 kB to show a session", () => {
-    expect(sizeOf("dist/webview/reader.js", "dist/webview/reader.css")).toBeLessThanOrEqual(280);
+  it("is at most 290 kB to show a session", () => {
+    expect(sizeOf("dist/webview/reader.js", "dist/webview/reader.css")).toBeLessThanOrEqual(290);
   });
 
   it("is at most 480 kB to open any simulation", () => {

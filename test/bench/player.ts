@@ -171,7 +171,10 @@ async function measureTurn(browser: Browser): Promise<void> {
   };
   for (const name of ["Crash S1", "Restart S1", "Isolate S1"]) await act(name);
   reportFrames("Free play with three Raft servers", await watch(15_000));
-  await page.getByText("at rest until you act").waitFor({ timeout: 300_000 });
+  // The run is at rest once it takes no further step.
+  const position = (): Promise<string | null> => page.locator(".player").getAttribute("data-step");
+  for (let before: string | null = null; before !== (await position()); await page.waitForTimeout(8000))
+    before = await position();
   await reportIdle("At rest");
   await act("Reconnect S1");
   await page.locator(".player").evaluate(({ style }) => style.setProperty("translate", "0 200vh"));

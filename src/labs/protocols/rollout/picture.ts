@@ -40,7 +40,7 @@ const highestNumber = (states: Readonly<Record<string, State>>): number => state
 const reservedCount = (states: Readonly<Record<string, State>>): number => states[system]?.reserved.length ?? 0;
 
 /** Draws Ada's order as the shop would show it to her. */
-function adasOrder({ order }: State): Mark {
+function adasOrder({ order }: State, hasFailed: boolean): Mark {
   const ada = { name: "Ada", tint: "Ada", face: "bun", height: 50 } as const;
   const discount = order.find(({ name }) => name === "discount");
   if (!discount) return message("Ada", { ...ada, icon: "cart", text: "No order yet" });
@@ -54,8 +54,8 @@ function adasOrder({ order }: State): Mark {
     });
   return message("Ada", {
     ...ada,
-    mood: "glad",
-    sign: "success",
+    // The shop may be right while the office misreads the order.
+    ...(hasFailed ? { icon: "cart" } : { mood: "glad", sign: "success" }),
     text: `Your order has a discount of ${values["discount"]}`,
   });
 }
@@ -120,7 +120,7 @@ export function picture(_: unknown, view: View<RolloutTypes>): Board<never> {
     column(
       [
         plot("rollout", pins, { y: [0, compares && peak(reservedCount) > 0 ? 1.24 : 1], height: 410 }),
-        adasOrder(state),
+        adasOrder(state, view.violation !== undefined),
         callout(focus),
       ],
       {

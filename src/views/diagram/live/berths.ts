@@ -50,8 +50,12 @@ export function findLabelBerth(anchor: Rect, labelWidth: number, diagram: Diagra
       })),
     ),
   ].map((rect) => inside(rect, diagram));
+  // On another node, the label would seem to belong to that one.
+  const others = diagram.nodes.map((node) => node.anchor).filter((rect) => !collides(rect, anchor));
+  const foot = { ...size, x, y: Math.min(bottom(anchor), diagram.size.height - HEIGHT / 2) };
   return (
     places.find((one) => isFree(one, space, true)) ??
+    [...places, foot].find((one) => isFree(one, space, false) && !others.some((other) => collides(one, other))) ??
     places.find((one) => isFree(one, space, false)) ??
     nearestFree(size, anchor, space)
   );

@@ -127,6 +127,9 @@ async function playActs(reader: Frame): Promise<void> {
   await page.keyboard.press("Enter");
   const pane = simulationBeside(reader);
   const press = (name: string | RegExp): Promise<void> => pane.getByRole("button", { name }).first().click();
+  // The palette hands over the pictured run, whose rule is off.
+  await pane.locator(".acts [aria-current]", { hasText: "Break it" }).waitFor();
+  await press("Make it work");
   await pane.locator(".acts [aria-current]", { hasText: "Make it work" }).waitFor();
   expect(await reader.locator(".pdfViewer").first().isVisible(), "the paper stays in view").toBe(true);
   await shot("make-it-work");

@@ -103,6 +103,7 @@ async function* pdf(setup: Setup): Stops {
   await chooseFile(setup, "stand-in.pdf");
   const paper = await webviewFrame(page, ".read-paper");
   await hideSidebar(page);
+  await press(paper, "Contents: ");
   await paper.getByRole("tab", { name: "Ideas" }).click();
   await paper.locator(".read-ideas button").first().click();
   await paper.getByRole("dialog").locator(".idea-poster > svg").waitFor();

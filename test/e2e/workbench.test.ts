@@ -40,6 +40,7 @@ import {
   openSidebar,
   readerFrame,
   row,
+  showYourRun,
 } from "./panels";
 import { coloursIn } from "./theme-colours";
 
@@ -316,6 +317,7 @@ test("drafts, progress and open panels survive an update and its reload", async 
 
   const again = await webviewFrame(page, ".think-point", { timeout: START_MS });
   await eventually(() => tour.noteField(again).inputValue()).toBe("Half a thought");
+  await showYourRun(again);
   await expectCursor(await labFrame(page), position);
   await done.waitFor();
   await eventually(async () => (await memoryOf(page)).some((text) => text.includes("reading-group-99.0.0"))).toBe(true);

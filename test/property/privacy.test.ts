@@ -1,5 +1,5 @@
 // Whatever a member does with default settings, nothing personal reaches the group's folder. If they share their notes,
-// it gets only those on the group's own sessions.
+// it gets only those written in the group's own sessions, and none from a PDF's own tab or an import.
 import * as fc from "fast-check";
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Services } from "../../src/host/commands/services";
@@ -120,7 +120,7 @@ it("leaves no secret word in the group's folder, and loses none", async () => {
     if (isSharing) await services.library.noteFolders.setSharing(uriOf("/club"), { isShared: true, member: "ada" });
     const stored: string[] = [];
     for (const [at, [place, act]] of all.entries()) {
-      const isShared = isSharing && act !== "draft" && (place === "group" || place === "spring/s1");
+      const isShared = isSharing && place === "spring/s1" && act !== "draft" && act !== "import";
       const word = `${isShared ? "shared" : "secret"}${at}word`;
       if (await perform(services, place, act, word)) stored.push(word);
       if (act === "restart") services = await machine.open("/club");

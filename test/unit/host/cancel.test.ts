@@ -19,6 +19,7 @@ vi.mock("../../../src/site/publishing", () => ({
     published: [],
     withheld: [],
     warnings: [],
+    privateEnds: [],
     unseen: [{ place: "Spring", lines: ["Words."] }],
     write: async () => world.disk.put(`${out}/index.html`, "Words."),
   }),

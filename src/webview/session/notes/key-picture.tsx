@@ -1,4 +1,4 @@
-// The diagram in printed and exported notes: the outcome of the reader's first prediction, or else the session's picture.
+// The diagram in printed and exported notes: the outcome of the reader's first prediction, or the session's picture.
 import type { JSX } from "preact";
 import type { Path } from "../../../reading/path/path";
 import { castsFor, labOf } from "../../../reading/scenes/scene";

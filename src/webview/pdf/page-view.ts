@@ -20,7 +20,12 @@ export interface PageView {
   readonly pdfPage: PDFPageProxy | null;
   readonly renderingState: number;
   readonly imageCoordinates: Float32Array | null;
-  readonly textLayer: { readonly highlighter: { readonly textDivs: readonly HTMLElement[] | null } | null } | null;
+  readonly textLayer: {
+    readonly highlighter: { readonly textDivs: readonly HTMLElement[] | null } | null;
+    readonly accessibilityManager: { enable(): void } | null;
+  } | null;
+  /** How often a page that is still being rendered is copied to the screen, in milliseconds. */
+  minDurationToUpdateCanvas: number;
   /** Whether a sharper canvas covers the visible part of a page that is too large to render in full. */
   enableDetailCanvas: boolean;
   setPdfPage(page: PDFPageProxy): void;

@@ -197,6 +197,23 @@ test("an annotated paper reopens without moving, and in the layout that was chos
   expect(await isStream((await window.openFile(pdfPath)).page)).toBe(false);
 });
 
+test("a new page's text is moved into the column before it is first laid out", async () => {
+  const { page, editor } = await openPaper(paperOf(140), { viewport, notes });
+  await textIsRead(page);
+  await editor.settled();
+  const measured = await sheet(page, 8).evaluateHandle((element) => {
+    const seen = new Set<string>();
+    HTMLSpanElement.prototype.getBoundingClientRect = function (this: HTMLElement) {
+      if (element.contains(this) && this.style.left) seen.add(this.style.marginTop ? "moved" : "as printed");
+      return Element.prototype.getBoundingClientRect.call(this);
+    };
+    element.scrollIntoView();
+    return seen;
+  });
+  await sheet(page, 8).locator(".endOfContent").waitFor({ state: "attached" });
+  expect(await measured.evaluate((seen) => [...seen])).toEqual(["moved"]);
+});
+
 test("beside ten dense pages, a key changes no text layer and restyles only a few elements", async () => {
   const { page, editor, call } = await openPaper(paperOf(140), { viewport, notes });
   await textIsRead(page);

@@ -7,7 +7,7 @@ import { MovedNotesNotice } from "../notes/moved-notice";
 import { type NoteLocation, type Passage, pointAt } from "../notes/note-location";
 import { createNoteSlot, type NotePosition, NoteSlots } from "../notes/note-slots";
 import { type PageText } from "../notes/page-text";
-import { hiddenPointAt } from "./folded-discussion";
+import { hiddenPointAt } from "./hidden-discussion";
 
 export class SessionNoteSlots extends NoteSlots {
   readonly text: PageText;

@@ -1,4 +1,5 @@
 // Copies a section or discussion point of a guide, to unfold it on the path.
+import { escapeProse } from "../../reading/markdown/escape";
 import type { GroupQuestion, GuideExcerpt } from "../../reading/path/path";
 
 function htmlOnPage(anchor: string): string {
@@ -45,6 +46,12 @@ export const excerptHtml = (excerpt: GuideExcerpt): string => proseIn(copyOf(exc
 
 /** Returns the text of HTML from our own renderer. */
 export const plainText = (html: string): string => copyOf({ anchor: "", html }).textContent;
+
+/** Returns a point's question, with any links, code and formulas that it has in the session's text. */
+export function claimHtml({ id, text, html }: GroupQuestion): string {
+  const claim = html === undefined ? document.getElementById(id)?.querySelector(".claim") : undefined;
+  return claim?.querySelector("a, code, math") ? excerptHtml({ anchor: id, html: claim.innerHTML }) : escapeProse(text);
+}
 
 interface PointAnswer {
   /** The first paragraph after the question. Empty for a member's question, which is followed only by its context. */

@@ -17,15 +17,24 @@ const writtenKinds = ["note", "question", "todo"] as const;
 /** A "question" draft is plain text under a key, so it serves every kind of note. */
 const draftKey = (kind: Note["kind"]): string => `new ${kind}`;
 
-/** A reading's plan has a field for each section. Any other note gets a form above the bar. */
+/** A reading's plan has a field for each section, as does a borrowed point. Other notes get a form above the bar. */
 export function composeOnStep(drafts: DraftStore, kind: Note["kind"]): void {
   if (kind === "highlight") return announce("You can highlight the guide and PDFs. Here, write a note instead.");
-  const field = kind === "note" ? sectionField() : undefined;
-  if (field) return field.focus();
+  if (kind === "note" && focusOwnField()) return;
   const key = draftKey(kind);
   if (drafts.get("question", key))
     document.querySelector<HTMLElement>(`.step-note > [data-kind="${kind}"] textarea`)?.focus();
   else void drafts.put({ type: "question", key, text: "", audience: defaultAudience() });
+}
+
+/** Focuses the field of the current point or section. Returns false if the screen has none. */
+function focusOwnField(): boolean {
+  const point = document.querySelector(".think-point[aria-current] > .think-own");
+  const opener = point?.querySelector<HTMLElement>("[data-opens-card]");
+  const field = point?.querySelector("textarea") ?? sectionField();
+  opener?.click();
+  field?.focus();
+  return Boolean(opener ?? field);
 }
 
 /** Returns the field of the section that holds the selection, or else of the first section in view. */

@@ -3,6 +3,7 @@ import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { viewTypes } from "../../../src/host/platform/view-types";
 import { step } from "../../editor/step";
+import { ledger } from "../../papers/ledger";
 import { uriOf } from "../../stand-in/window";
 import { startEditor } from "../joined";
 import { goToPage, highlighted, printed, select, sheet, shownPage } from "../paper-parts";
@@ -109,4 +110,26 @@ test("the reader's page is drawn first, and whatever the reader does there survi
     await finish();
     expect(await shownPage(page)).toBe("135");
   });
+});
+
+test("a paper that Open a PDF recognises gains its guide, and keeps its tab and the selection", async () => {
+  const recognition = gate();
+  recognition.close();
+  const editor = await startEditor({
+    files: { [pdfPath]: ledger("In Search of an Understandable Consensus Algorithm") },
+    guides: "all",
+    viewport: { width: 1092, height: 812 },
+    intercept: { identified: recognition.pass },
+  });
+  const window = await editor.openWindow();
+  await window.inHost(() => window.execute("idsrg.readPdf", uriOf(pdfPath)));
+  await window.frameWith("button.paper-title");
+  const { page, activeTab } = window;
+  const sentence = "Nothing that was written is ever crossed out by any keeper.";
+  await select(page, sentence);
+  recognition.open();
+  await editor.settled();
+  expect(window.tabs.map((tab) => [tab === activeTab, tab.panel.title])).toEqual([[true, "Raft"]]);
+  await page.locator(".path-track .to-guide").waitFor();
+  expect(await page.evaluate(() => String(getSelection()))).toBe(sentence);
 });

@@ -375,3 +375,70 @@ And when?
   await eventually(() => hatched("#think-question-1")).toEqual([true]);
   await eventually(() => hatched(".think-point > .think-claim > p")).toEqual([false, true, true]);
 });
+
+test("New Note on a borrowed guide's point writes on that point", async () => {
+  const { page, call, storedNotes } = await openAt(club, "discuss");
+  await openRow(page, "point 2");
+  const claim = await page.locator("#think-point-2").innerText();
+  // The second command finds the card that the first has opened.
+  for (const words of ["Only for ", "warm data."]) {
+    await page.getByRole("button", { name: "point 2", exact: true }).focus();
+    await call("compose", { kind: "note" });
+    await page.locator("textarea:focus").waitFor();
+    expect(await page.locator(".think-point[aria-current] textarea:focus").count()).toBe(1);
+    await page.keyboard.type(words);
+  }
+  await openPart(page, "Notes");
+  await eventually(async () => (await storedNotes()).map(({ body }) => body.split("\n\n"))).toEqual([
+    [expect.stringContaining(claim), "Only for warm data."],
+  ]);
+});
+
+test("a group's unfolded discussion is only under Discussion, with its links and earlier highlights", async () => {
+  const source = `---
+id: own
+number: 1
+title: Locks
+when: soon
+readings: []
+groups: [{ id: g, title: Ours }, { id: late, title: Late }]
+---
+
+## Discussion
+
+We met on the pier.
+
+::: point own.g.1
+Who holds [the lock](https://example.org/lock)?
+
+Whoever asked for it first.
+:::
+
+## Minutes
+
+Nobody objected.
+
+## More questions
+
+::: point own.late.1
+And who frees it?
+:::
+`;
+  const { page, call } = await openSession(sessionFrom(source), {
+    notes: [noteOf("n-1", "", { kind: "highlight", ...onPassage("asked for it first") })],
+  });
+  const text = await page.locator(".body").innerText();
+  expect(text).not.toMatch(/Discussion|pier|Ours|Who holds|More questions|frees/);
+  expect(text).toMatch(/Lead the meeting.*Nobody objected/s);
+  await openRow(page, "point 1");
+  const selected = page.locator(".think-point[aria-current]");
+  await page.locator("#path").getByText("We met on the pier.").waitFor();
+  await selected.getByRole("link", { name: "the lock" }).waitFor();
+  await selected.locator("[data-note=n-1]").getByText("asked for it first").waitFor();
+  await step("the page follows what an author adds, to either screen", async () => {
+    await call("follow", { anchor: "section-minutes" });
+    await page.getByText("Nobody objected.").waitFor();
+    await call("follow", { anchor: "own.late.1" });
+    await selected.getByText("And who frees it?").waitFor();
+  });
+});

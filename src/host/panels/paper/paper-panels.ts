@@ -150,15 +150,15 @@ export class PaperPanels {
   }
 
   /**
-   * Opens a PDF as its paper's only tab, and adds it to My papers once it has proved readable. If a session reads the
-   * paper, that is the session's tab.
+   * Opens a PDF as its paper's only tab, and adds it to My papers once it has proved readable. If the file is already
+   * known as a session's paper, that is the session's tab.
    */
   async openAndAdd(file: vscode.Uri): Promise<void> {
     this.#requested.add(file.toString());
     const identified = await this.#identifiedEntry(file);
     if (identified) {
       await this.addIfRequested(identified, file);
-      if (await this.keepOneTab(identified, file)) return;
+      if (await this.keepOneTab(identified, file, { mayOpenSession: true })) return;
     }
     await vscode.commands.executeCommand("vscode.openWith", file, viewTypes.paper, { preview: false });
   }
@@ -182,14 +182,21 @@ export class PaperPanels {
       .catch((error: unknown) => void vscode.window.showErrorMessage(errorMessage(error)));
   }
 
-  /** Call this once a file's title is known. Returns whether a session's tab has replaced the file's. */
-  async keepOneTab(entry: SessionEntry, file: vscode.Uri | undefined): Promise<boolean> {
+  /**
+   * Call this once a file's title is known. Returns whether a session's tab has replaced the file's. By default no
+   * session is opened for that, because the user may have begun to read.
+   */
+  async keepOneTab(
+    entry: SessionEntry,
+    file: vscode.Uri | undefined,
+    { mayOpenSession = false } = {},
+  ): Promise<boolean> {
     if (!file) return false;
     const isRequested = this.#requested.delete(file.toString());
     const [tab, secondView] = this.#sessions().panelsOn(file);
     if (!isRequested && (!tab?.panel.active || secondView)) return false;
     const paper = entry.origin === "pdf" ? { entry, reading: entry.session.id } : await this.#readingOf(file);
-    const home = await (isRequested
+    const home = await (mayOpenSession
       ? this.#sessionReading(file, paper)
       : this.#openSessionShowing(file, paper, tab?.panel.viewColumn));
     if (home) this.#sessions().moveToSession(file, home);

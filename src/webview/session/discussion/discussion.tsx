@@ -10,7 +10,7 @@ import { readingLabel } from "../../../reading/path/brief";
 import { type CheckStep, type DiscussStep, type Path, pointsOf, type Topic } from "../../../reading/path/path";
 import { withStepOpen } from "../../../reading/path/progress";
 import { useLoaded } from "../../ui/use-loaded";
-import { discussionIntroHtml } from "../../guide/folded-discussion";
+import { discussionIntroHtml } from "../../guide/hidden-discussion";
 import { Borrowed } from "../borrowed";
 import { excerptHtml } from "../guide-excerpt";
 import { NewQuestion } from "../notes/ask-form";

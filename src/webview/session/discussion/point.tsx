@@ -2,7 +2,6 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { upperFirst } from "../../../base/text";
-import { escapeProse } from "../../../reading/markdown/escape";
 import { shadingIf } from "../../../reading/markdown/shading-plugin";
 import { viewKey, viewNoteOf } from "../../../reading/path/answer-notes";
 import { type GroupQuestion, type PathStep, pointsOf, type Topic } from "../../../reading/path/path";
@@ -11,7 +10,7 @@ import { Beside } from "../../pane/beside";
 import { Alert } from "../../ui/alert";
 import { Button } from "../../ui/button";
 import { Borrowed } from "../borrowed";
-import { answerTo, sourcesOf } from "../guide-excerpt";
+import { answerTo, claimHtml, sourcesOf } from "../guide-excerpt";
 import { OpeningScene, PathScene } from "../path-scene";
 import { focusForward, rendered, type StepProps, useForward } from "../step-props";
 import { TextAction } from "../text-action";
@@ -38,6 +37,7 @@ export function Point(props: PointProps): JSX.Element {
     point: isBorrowed ? undefined : question.id,
     linkedNote: viewNoteOf(props.host.notes.state.notes, question)?.id,
   });
+  const claim = useMemo(() => claimHtml(question), [question]);
   const own = useRef<HTMLDivElement>(null);
   const [isWriting, setWriting] = useState(false);
   useLayoutEffect(() => void (isWriting && own.current?.querySelector("textarea")?.focus()), [isWriting]);
@@ -49,7 +49,7 @@ export function Point(props: PointProps): JSX.Element {
     <Row
       kind="point"
       {...{ number, isCurrent }}
-      html={escapeProse(question.text)}
+      html={claim}
       isPrivate={question.isPrivate}
       select={() => select(question.id)}
     >
@@ -59,7 +59,11 @@ export function Point(props: PointProps): JSX.Element {
           <AnswerCard state={state} label="My view" placeholder="Your view…" question={rowTextId("point", number)} />
         )}
         {!isBorrowed && <Borrowed selector={`[data-slot-point="${CSS.escape(question.id)}"]`} />}
-        {isBorrowed && isCurrent && !hasCard && <TextAction onClick={() => setWriting(true)}>Add note</TextAction>}
+        {isBorrowed && isCurrent && !hasCard && (
+          <TextAction data-opens-card onClick={() => setWriting(true)}>
+            Add note
+          </TextAction>
+        )}
         {!hasCard && (isCurrent || state.answer.note) && <Flag state={state} />}
         {!hasCard && <Alert kind="banner" text={state.error} />}
       </div>

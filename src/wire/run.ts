@@ -36,12 +36,15 @@ const step = z.object({
   picks: z.optional(z.array(z.int())),
 });
 
+const routeStep = z.extend(step, { picks: z.optional(z.readonly(z.array(z.int()))) });
+
 const stepCount = z.int().check(z.gte(0));
 const savedTurn = z.optional(
   z.object({
     from: stepCount,
     moves: z.readonly(z.array(z.readonly(z.tuple([stepCount, stepCount]))).check(z.maxLength(runStepsMax))),
     challenge: z.optional(z.string().check(z.maxLength(100))),
+    route: z.optional(z.readonly(z.array(routeStep).check(z.maxLength(runStepsMax)))),
     wasShown: z.optional(z.boolean()),
   }),
 );

@@ -1,14 +1,35 @@
 // Saves and restores what a turn adds to its run. The journal and the wins are derived again from the steps.
-import type { SavedTurn } from "../runs/run";
+import { RunError } from "../../kernel/recording";
+import type { SavedTurn, TimedStep } from "../runs/run";
+import type { LabChallenge } from "./lab-play";
 import { moveOf } from "./moves";
 import { beginTurn, type TurnStart } from "./start";
-import { extendTo, movesOf, rewind, type Turn } from "./turn";
-import { challengesIn } from "./challenges";
+import { challengeOf, extendTo, movesOf, rewind, type Turn } from "./turn";
+import { challengesIn, counterexampleChallengeOf } from "./challenges";
 
 export function saveTurn(turn: Turn): SavedTurn {
   const { from, challenge, length, wasShown } = turn;
   const moves = movesOf({ ...turn, cursor: length }).map(({ before, cursor }) => [before, cursor] as const);
-  return { from, moves, ...(challenge !== undefined && { challenge }), ...(wasShown && { wasShown }) };
+  const route = challengeOf(turn)?.route?.map(({ step }) => step);
+  return {
+    from,
+    moves,
+    ...(challenge !== undefined && { challenge }),
+    ...(route && { route }),
+    ...(wasShown && { wasShown }),
+  };
+}
+
+/** Returns the challenge that a saved counterexample sets, unless its steps are no longer possible or do no harm. */
+function challengeAlong(position: TurnStart, route: readonly TimedStep[]): LabChallenge | undefined {
+  const run = position.run.fork(0);
+  try {
+    for (const { picks, ...step } of route) run.append(picks ? { ...step, picks } : step);
+  } catch (error) {
+    if (error instanceof RunError) return undefined;
+    throw error;
+  }
+  return counterexampleChallengeOf({ ...position, run, from: 0, cursor: run.length });
 }
 
 /** Only this many of the latest steps are searched for news, so that a very long run opens quickly. */
@@ -20,6 +41,8 @@ export function restoreTurn(position: TurnStart, saved: SavedTurn): Turn {
   const challenge = challengesIn(lab, scenario).find(({ id }) => id === saved.challenge)?.id;
   const ends = new Map(saved.moves.filter(([before, after]) => before < after && after <= run.length));
   let turn = beginTurn({ ...position, cursor: Math.min(saved.from, run.length) }, challenge);
+  const routed = saved.route && challengeAlong(position, saved.route);
+  if (routed) turn = { ...turn, challenge: routed.id, eligible: [routed] };
   for (let cursor = turn.cursor; cursor < run.length; cursor = Math.max(turn.cursor, cursor + 1)) {
     const end = ends.get(cursor);
     if (end === undefined && cursor < run.length - JOURNAL_STEPS_MAX) continue;

@@ -21,6 +21,8 @@ export interface SavedTurn {
   /** The number of steps before and after each of the user's moves. */
   readonly moves: readonly (readonly [number, number])[];
   readonly challenge?: string | undefined;
+  /** The steps of the counterexample that sets the challenge, if the simulation does not define it. */
+  readonly route?: readonly TimedStep[] | undefined;
   /** Whether “Show me” made any of the moves, so that a win is not the user's. */
   readonly wasShown?: boolean | undefined;
 }

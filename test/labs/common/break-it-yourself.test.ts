@@ -12,7 +12,11 @@ import { findLab } from "../../../src/labs/index";
 import { statedRules } from "../../../src/labs/descriptions";
 import { applyVocabulary, formatPhrase } from "../../../src/views/presenter";
 import { breakRuleRequest, showRuleCounterexample } from "../../../src/webview/player/search/searches";
-import { openFirstView } from "../../../src/webview/player/state/opening";
+import { runForLink } from "../../../src/webview/player/share/share";
+import { openFirstView, openRun } from "../../../src/webview/player/state/opening";
+import { fromSavedLab, toSavedLab } from "../../../src/webview/player/state/saved-state";
+import { linkCharactersMax, writeRunLink } from "../../../src/wire/link-text";
+import { savedLabSchema } from "../../../src/wire/run";
 import {
   type PlayerState,
   recordingOf,
@@ -64,11 +68,18 @@ function followHints(state: TurnState): readonly TurnState[] {
 const hintsOf = (states: readonly TurnState[]): readonly string[] =>
   states.flatMap(({ mode: { turn } }) => (hintOf(turn) ? moveLabel(turn, hintOf(turn)!.move) : []));
 
+/** Returns the turn as it comes back from a hidden pane, and from a stored run. */
+const resumed = (state: TurnState) =>
+  [
+    fromSavedLab(state.lab, savedLabSchema.parse(JSON.parse(JSON.stringify(toSavedLab(state))))),
+    openRun(state.lab, runForLink(state)),
+  ] as readonly TurnState[];
+
 const located = ["raft", "paxos", "dynamo", "gfs", "spanner"].flatMap((id) =>
   [...new Set(statedRules.flatMap((rule) => (rule.lab === id ? rule.id : [])))].map((rule) => [id, rule] as const),
 );
 
-it.each(testedRows(located))("leads to the failure of %s without %s, by hints and by “Show me”", (id, rule) => {
+it.each(testedRows(located))("leads to the failure of %s without %s, by hints and by “Show me”", async (id, rule) => {
   const end = counterexample(id, rule);
   const start = yourTurn({ ...end, cursor: 0 });
   expect([start.setup.off, start.playing, violationsUpTo(start.mode.turn)]).toEqual([end.setup.off, false, []]);
@@ -82,7 +93,10 @@ it.each(testedRows(located))("leads to the failure of %s without %s, by hints an
   );
   expect(outcomeIn(start).text).toContain(failure);
   const shown = watch(update(start, { kind: "show me", id: "counterexample" }));
-  for (const broken of [followHints(start).at(-1)!, shown]) {
+  const waits = followHints(start);
+  const continued = resumed(waits.at(-2)!).map((state) => followHints(state).at(-1)!);
+  expect((await writeRunLink("vscode://idsrg", runForLink(shown))).length).toBeLessThan(linkCharactersMax);
+  for (const broken of [waits.at(-1)!, shown, ...continued]) {
     expect([outcomeIn(broken).title, outlookOf(broken.mode.turn).tone]).toEqual(["You made it fail", "bad"]);
     expect(effectsOf(broken)).toEqual(effectsOf(end));
   }
@@ -128,6 +142,21 @@ describe("Dynamo without overlapping quorums", () => {
     const again = update(broken, { kind: "start over" });
     expect([undone, again].map(hintIn)).toEqual([waiting, start].map(hintIn));
     expect([undone.playing, again.playing]).toEqual([false, false]);
+  });
+
+  it("is the same challenge once it has been put away and resumed", () => {
+    for (const state of [start, waiting, broken])
+      for (const back of resumed(state)) {
+        expect([outcomeIn(back), hintIn(back)]).toEqual([outcomeIn(state), hintIn(state)]);
+        expect(hintIn(update(back, { kind: "start over" }))).toEqual(hintIn(start));
+      }
+  });
+
+  it("resumes as free play, with its moves, if the counterexample no longer fits", () => {
+    const saved = toSavedLab(waiting);
+    const turn = { ...saved.turn!, route: saved.turn!.route!.slice(1) };
+    const back = fromSavedLab(end.lab, { ...saved, turn }) as TurnState;
+    expect([back.mode.turn.challenge, effectsOf(back)]).toEqual([undefined, effectsOf(waiting)]);
   });
 
   it("gives way to free play when the rule is switched back on", () => {

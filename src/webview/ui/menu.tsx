@@ -161,6 +161,10 @@ export function MenuButton({ label, class: className, items, icon }: MenuButtonP
     setOpen(false);
     button.current?.focus();
   }, []);
+  // The last item may go while the menu is open.
+  useLayoutEffect(() => {
+    if (open && items.length === 0) close();
+  });
   const closing = items.map((item) => ({
     ...item,
     choose: () => {
@@ -177,7 +181,8 @@ export function MenuButton({ label, class: className, items, icon }: MenuButtonP
         aria-haspopup="menu"
         aria-expanded={open}
         aria-label={icon && label}
-        onClick={() => setOpen(!open)}
+        aria-disabled={items.length === 0 || undefined}
+        onClick={() => setOpen(!open && items.length > 0)}
       >
         {icon ?? label}
       </button>

@@ -111,6 +111,18 @@ test("Paxos is played to its goal with single clicks, and the picture keeps its 
   });
 });
 
+test("a menu of requests does not open while none of them is possible", async () => {
+  const lab = await openLab("lab=paxos&goal", { width: 500, height: 600 });
+  const more = requestButton(lab, "More requests").first();
+  await node(lab, "Oslo").click();
+  await eventually(() => more.isDisabled()).toBe(true);
+  await more.press("Enter");
+  expect(await lab.getByRole("menu").count()).toBe(0);
+  await node(lab, "Oslo", "down").click();
+  await more.click();
+  await lab.getByRole("menuitem").first().waitFor();
+});
+
 test("Raft runs after one request, and no frame is drawn unless something moves", async () => {
   const lab = await openLab(raft, beside);
   await lab.page().emulateMedia({ reducedMotion: "no-preference" });

@@ -60,9 +60,10 @@ function scenarioAttack(
 ): Attack | undefined {
   const reference = flawsOf(lab).find(({ repairs }) => repairs.some((repair) => repair.id === id))?.scenario;
   if (reference === undefined) return undefined;
-  const scenario = startingPoint(lab, reference).scenario.id;
+  const { scenario } = startingPoint(lab, reference);
+  const parameters = { ...lab.invention?.parameters, ...scenario.parameters };
   const playWithout = (rules: readonly string[]) =>
-    replayRun(lab, { lab: lab.id, scenario, off: [...rules], parameters: { ...lab.invention?.parameters } });
+    replayRun(lab, { lab: lab.id, scenario: scenario.id, off: [...rules], parameters });
   const { setup, recording } = playWithout(off);
   const at = violatedAt(recording, property);
   const control = playWithout(off.filter((other) => other !== id));

@@ -3,6 +3,7 @@ import { beforeAll, describe, expect, it } from "vitest";
 import { runToEnd } from "../../../src/base/generators";
 import { defaultSearchBounds } from "../../../src/checker/search/bounds";
 import { modelCheckingSetup, searchSafety } from "../../../src/lab-kit/checks/ablation";
+import { diagramOfRun } from "../../../src/lab-kit/diagram-of-run";
 import { findLab } from "../../../src/labs/index";
 import { playSteps } from "../../../src/lab-kit/invent/attack";
 import { flawsOf, offIn, repairsIn } from "../../../src/lab-kit/invent/design";
@@ -112,6 +113,19 @@ describe.each(testedLabs.filter(({ invention }) => invention))("inventing $id", 
       new Set(["ring"]),
     );
     expect(games.flatMap(({ phase }) => (phase.kind === "survived" ? phase.searches.length : []))).toEqual([1, 1, 1]);
+  });
+
+  it.runIf(lab.id === "spanner")("draws every attack on the album, with the harm on a screen", () => {
+    const harms = roundsIn(games).map(([, { attack }]) => {
+      const end = { ...playSteps(lab, attack.setup, attack.steps), from: 0, cursor: attack.steps.length };
+      const drawn = JSON.stringify(
+        diagramOfRun(end, { width: 700, height: 420 }, { presenter: lab.presenter, live: true }),
+      );
+      return `${attack.target}: ${/album at|again!|said “empty”/.exec(drawn.replaceAll("\u00a0", " "))}`;
+    });
+    expect(new Set(harms)).toEqual(
+      new Set(["wait: album at", "waitOutError: album at", "hideInWait: again!", "safe: said “empty”"]),
+    );
   });
 
   it("attacks the very design that the user has, briefly, and ends with a victim", () => {

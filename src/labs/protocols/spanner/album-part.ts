@@ -41,3 +41,8 @@ export function albumPartOf(
   );
   return fits ? shows : undefined;
 }
+
+/** Returns whether Ann makes the album private, and she and Ben only read it. Free play does not offer those reads. */
+export const isAlbumRead = (config: Config, steps: readonly Step<SpannerTypes>[]): boolean =>
+  albumPartOf(config) === "privacy" &&
+  steps.every((step) => !step.request || ["A1 write A", "A1 read", "B1 read"].includes(requestName(step)));

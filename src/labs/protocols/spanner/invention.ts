@@ -6,6 +6,7 @@ export const invention: Invention<SpannerTypes> = {
   name: "Spanner's two waits",
   naive:
     "Clocks are off by up to ε, so a server stamps each write with the latest time that it could be, and confirms it at once. A read takes a timestamp in the same way, and gets whatever is committed up to then.",
+  settings: { shows: "privacy" },
   flaws: {
     wait: {
       question: "How long should a write be held back?",

@@ -64,6 +64,7 @@ export function readChart(
   const headline = colourValues(
     own ?? neutralHeadline(drawn, isBars, options?.x?.title ?? measured.over.title, nameOf),
     isBars,
+    options?.colours,
   );
   const lines = measured.lines.map(({ title, points }, line) => {
     const series = by?.values[line];
@@ -158,7 +159,7 @@ const colourOf = (headline: Headline, { series, x }: Target): Hue | undefined =>
   )?.colour;
 
 /** Gives each value in the headline the colour of its line or bar. An uncoloured line or bar gets an unused colour. */
-function colourValues(headline: Headline, isBars: boolean): Headline {
+function colourValues(headline: Headline, isBars: boolean, fixed: Readonly<Record<string, Hue>> = {}): Headline {
   const spans = [...headline];
   for (const [at, span] of headline.entries()) {
     const point = span.cites?.kind === "value" ? span.cites.points[0] : undefined;
@@ -167,7 +168,8 @@ function colourValues(headline: Headline, isBars: boolean): Headline {
     const free = (["orange", "blue", "purple", "teal"] as const).find((hue) =>
       spans.every(({ colour }) => colour !== hue),
     );
-    spans[at] = { subject, ...span, colour: span.colour ?? colourOf(spans, subject) ?? free ?? "pink" };
+    const own = fixed[String(point.series ?? point.x)];
+    spans[at] = { subject, ...span, colour: span.colour ?? colourOf(spans, subject) ?? own ?? free ?? "pink" };
   }
   return spans;
 }

@@ -1,6 +1,7 @@
 // A study is a simulation that computes numbers from settings instead of stepping through a protocol, such as the
 // durability of data. Its measures are exact or sampled, and can be charted against any parameter.
 import type { ParameterValue, Choose } from "../../kernel/model";
+import type { Hue } from "../../views/draw/colours";
 import type { Exhibit, ExhibitOf } from "../../views/exhibits/exhibit";
 import type { HeadlineWriter } from "./chart-reader";
 import type { LabMetadata, PublishedValue, Parameter } from "../lab";
@@ -43,6 +44,8 @@ interface ChartOptions<P> {
   assumption?(settings: P): string;
   /** Returns the name of the line or bar for a setting's value, if its title is not clear enough. */
   name?(value: ParameterValue, settings: P): string | undefined;
+  /** The colour of the line or bar for a setting's value, whenever a headline cites it without giving it one. */
+  readonly colours?: Readonly<Record<string, Hue>>;
   /** Overrides for the axes of a line chart. */
   readonly x?: Partial<Pick<ExhibitOf<"curves">["x"], "title" | "scale" | "ticks">>;
   readonly y?: Partial<Pick<Titled, "title" | "unit" | "scale">>;

@@ -1,6 +1,6 @@
 // The findings that guides link to. A test checks each one's `holds` against the simulation.
 import type { Finding } from "../chart-kit";
-import { headlines } from "./headlines";
+import { headlines, strategyHues } from "./headlines";
 import { incidentPicture } from "./incident-picture";
 import { practicePicture } from "./practice-picture";
 import { baselinePicture, heldRacePicture, racePicture } from "./race-picture";
@@ -76,7 +76,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
       "With learned peer selection, a write reaches all replicas a fifth sooner than with random peers. Distance-based selection (1987) is faster still.",
     over: { parameter: "strategy", measure: "visibility" },
     controls: ["reward", "replicas"],
-    chart: { name: (strategy) => plainNames[String(strategy)] },
+    chart: { name: (strategy) => plainNames[String(strategy)], colours: strategyHues },
     headline: headlines.strategies,
     holds: (of) =>
       Math.abs(of("visibility") / of("visibility", uniform) - 0.8) < 0.04 &&
@@ -171,6 +171,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     claim: "With one replica per region there is less to learn. Learning gains about half as much as with three.",
     over: { parameter: "replicas", measure: "visibility", by: "strategy", among: ["uniform", "annealing"] },
     controls: ["reward"],
+    chart: { colours: strategyHues },
     headline: headlines.oneReplica,
     holds: (of) => {
       const gain = (replicas: number): number =>
@@ -289,6 +290,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
       among: ["uniform", "annealing"],
     },
     controls: ["reward"],
+    chart: { colours: strategyHues },
     headline: headlines.lostSessions,
     holds: (of) =>
       of("visibility") > 1.2 * of("visibility", { lost: 0 }) && of("visibility") < of("visibility", uniform),
@@ -300,6 +302,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
     at: { incident: "cut" },
     over: { parameter: "strategy", measure: "visibility" },
     controls: ["where", "replicas"],
+    chart: { colours: strategyHues },
     headline: headlines.cutOff,
     holds: (of) =>
       of("visibility") > 2 * of("visibility", { incident: "none" }) && of("visibility") < of("visibility", uniform),

@@ -1,11 +1,27 @@
 // The headline of each finding's chart. A headline function returns false if its claim does not hold for the user's
 // settings.
-import { blue, type HeadlineWriter, orange, rich } from "../chart-kit";
+import { blue, type HeadlineWriter, type Hue, orange, rich, styled } from "../chart-kit";
+import { contenderHues } from "./bench";
 import type { Settings } from "./settings";
 
 const random = { strategy: "uniform" } as const;
 const learned = { strategy: "annealing" } as const;
 const authors = { reward: "authors" } as const;
+
+/** A strategy has the same colour in every chart, and in the closing experiment. */
+export const strategyHues: Readonly<Record<Settings["strategy"], Hue>> = {
+  uniform: contenderHues.random,
+  distance: contenderHues.fixed,
+  annealing: contenderHues.learner,
+  "epsilon-1": contenderHues.learner,
+  "epsilon-2": contenderHues.learner,
+  "epsilon-5": contenderHues.learner,
+  thompson: contenderHues.learner,
+  ucb: contenderHues.learner,
+};
+
+const asRandom: typeof blue = (text, subject) =>
+  styled(text, { colour: strategyHues.uniform, ...(subject && { subject }) });
 
 export const headlines = {
   strategies: ({ value, print }) =>
@@ -40,7 +56,7 @@ export const headlines = {
     return (
       gain(1) > 0 &&
       gain(1) < gain(3) &&
-      rich`Compared with ${orange("random peers", { series: "uniform" })}, ${blue("learning", { series: "annealing" })} saves ${saving(3)} with three replicas per region, but only ${saving(1)} with one.`
+      rich`Compared with ${asRandom("random peers", { series: "uniform" })}, ${blue("learning", { series: "annealing" })} saves ${saving(3)} with three replicas per region, but only ${saving(1)} with one.`
     );
   },
   busyClient: ({ value, print, settings: { incident, where } }) => {
@@ -77,11 +93,11 @@ export const headlines = {
     rich`When ${where}, the hub of ${orange("the star", { x: "star" })}, is cut off, a write reaches ${print({ topology: "star" })} of the other replicas. In ${blue("a full mesh", { x: "all" })}, it reaches ${print({ topology: "all" })}.`,
   lostSessions: ({ value, print, setting, settings: { lost } }) =>
     value(learned) < value(random) &&
-    rich`With ${lost === 0 ? "no" : `${setting("lost")} of`} sessions lost, a write spreads in ${print(learned)} with ${blue("learned peers", { series: "annealing" })}, and in ${print(random)} with ${orange("random ones", { series: "uniform" })}.`,
+    rich`With ${lost === 0 ? "no" : `${setting("lost")} of`} sessions lost, a write spreads in ${print(learned)} with ${blue("learned peers", { series: "annealing" })}, and in ${print(random)} with ${asRandom("random ones", { series: "uniform" })}.`,
   cutOff: ({ value, print, settings: { incident, where } }) =>
     incident === "cut" &&
     value(learned) < value(random) &&
-    rich`Every call to disconnected ${where} ends in a timeout, so a write takes ${print(random)} with ${orange("random peers", { x: "uniform" })}, and ${print(learned)} with ${blue("learned ones", { x: "annealing" })}.`,
+    rich`Every call to disconnected ${where} ends in a timeout, so a write takes ${print(random)} with ${asRandom("random peers", { x: "uniform" })}, and ${print(learned)} with ${blue("learned ones", { x: "annealing" })}.`,
   eager: ({ value, print, settings: { where, whose } }) => {
     const eager = { incident: "eager" } as const;
     const usual = { incident: "none" } as const;

@@ -1,4 +1,5 @@
 // What the stage makes of a scene: its cast, what it hides, where it starts, and the article that the terminal prints.
+import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { articleText } from "../../../src/cli/proofs/article-text";
 import { clipPanels } from "../../../src/cli/proofs/panels";
@@ -144,4 +145,10 @@ it("progress keeps the first failure that the reader saw, beside what an earlier
   const progress = withBrokenRule(earlier, seeing("First"));
   expect(withBrokenRule(progress, seeing("Second"))).toBe(progress);
   expect(brokenRules(progress)).toEqual([{ lab: "paxos", id: "B2" }, seeing("First")]);
+});
+
+it("keeps the solution to Dynamo's turn in the turn's own section, where it is blurred", () => {
+  const guide = readFileSync(new URL("../../../sessions/classics/3-dynamo.md", import.meta.url), "utf8");
+  const section = guide.split("\n## ").find((text) => text.includes("turn:dynamo/resurrected"));
+  expect(section).toContain("lab:dynamo/undone-removal");
 });

@@ -8,10 +8,10 @@ const random = { strategy: "uniform" } as const;
 const learned = { strategy: "annealing" } as const;
 const authors = { reward: "authors" } as const;
 
-/** A strategy has the same colour in every chart, and in the closing experiment. */
+/** A strategy has the same colour in every chart. Random and learned peers keep theirs in the closing experiment. */
 export const strategyHues: Readonly<Record<Settings["strategy"], Hue>> = {
   uniform: contenderHues.random,
-  distance: contenderHues.fixed,
+  distance: "pink",
   annealing: contenderHues.learner,
   "epsilon-1": contenderHues.learner,
   "epsilon-2": contenderHues.learner,

@@ -150,7 +150,7 @@ async function resumePath(page: Page): Promise<void> {
   await row(page, "Start here").click();
   await (await webviewFrame(page, ".start-here")).getByRole("heading", { name: "Welcome back" }).click();
   await page.keyboard.press("ControlOrMeta+Enter");
-  const reader = await webviewFrame(page, ".path.open .path-track");
+  const reader = await webviewFrame(page, ".path-track > .to-guide[aria-current]");
   await openPart(reader, "Notes");
   await openSidebar(page);
   await row(page, /^Library/)

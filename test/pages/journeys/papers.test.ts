@@ -59,6 +59,7 @@ test("the guide and the paper link to each other, and a note on the paper surviv
     /> recapitulates the outstanding requests\n>\n> — \[Nobody, p\. 13\d\]\(.*\?id=keepers&.*\)\n\nWhich clerk\?/,
   );
 
+  await page.locator(".paper-bar").getByRole("button", { name: "Close" }).click();
   await page.getByRole("button", { name: "More tools" }).click();
   await page.getByRole("menuitem", { name: "Mark what the guide cites" }).click();
   await page.getByRole("button", { name: /^§2\.3, mentioned in the session/ }).click();
@@ -80,7 +81,7 @@ test("the guide and the paper link to each other, and a note on the paper surviv
     const before = titles();
     await openOverview(window.page);
     await window.run("idsrg.readPdf", uriOf(`${folder}/papers/island.pdf`));
-    await window.page.locator(".read-paper .textLayer").first().waitFor();
+    await window.page.locator(".read-paper .textLayer:visible").first().waitFor();
     expect([before.length, titles()]).toEqual([1, before]);
   });
 });

@@ -9,7 +9,7 @@ import {
   upperFirst,
   type WinReport,
 } from "../lab-kit";
-import { runCleaner } from "./protocol";
+import { handlers, runCleaner } from "./protocol";
 import {
   type Action,
   type CleanerTypes,
@@ -91,6 +91,11 @@ export const play: FreePlay<CleanerTypes> = {
   values: { saves: 99, months: 99 },
   settings: ["policy"],
   faults: [],
+  // A narrow pane moves the last request into a menu, and the budget is needed least.
+  requests: (node, run) =>
+    handlers
+      .requests?.(run.stateOf(node), node, run)
+      .toSorted((a, b) => Number(a.type === "budget") - Number(b.type === "budget")),
   challenges: {
     "no-undo": {
       title: "Lose what you had a minute ago",

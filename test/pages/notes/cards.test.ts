@@ -104,7 +104,7 @@ test.each(["paper", "guide"] as const)(
         const [status, sheets] = await Promise.all(
           [".status", ".sheets"].map((each) => page.locator(each).boundingBox()),
         );
-        expect(status!.y + status!.height).toBeLessThanOrEqual(sheets!.y);
+        expect(status!.x).toBeGreaterThanOrEqual(sheets!.x + sheets!.width);
         const card = await openCard(page, notesInFiles(editor)[0]!.id);
         const head = await card.locator(".note-kind").evaluate((row) => {
           row.style.inlineSize = "190px";

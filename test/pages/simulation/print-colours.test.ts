@@ -19,8 +19,10 @@ test("drawings in files agree with the page", async () => {
   });
   onTestFinished(close);
 
-  await step("a board's labels are as wide on the page as they were measured", async () => {
+  /** Returns the labels whose width is not the measured one. Hinting may round each letter to whole pixels. */
+  async function misfits() {
     await page.locator(".shapes text").first().waitFor();
+    await page.evaluate(() => document.fonts.ready);
     const labels = await page.locator(".shapes text").evaluateAll((all: SVGTextElement[]) =>
       all.map((label) => ({
         text: label.textContent,
@@ -30,10 +32,24 @@ test("drawings in files agree with the page", async () => {
       })),
     );
     expect(labels.length).toBeGreaterThan(5);
-    // Hinting may round each letter to whole pixels.
-    expect(
-      labels.filter(({ text, width, ...font }) => Math.abs(measureText(text, font) - width) > 1 + text.length / 2),
-    ).toEqual([]);
+    return labels
+      .map(({ text, width, ...font }) => ({
+        text,
+        ratio: width / measureText(text, font),
+        error: width - measureText(text, font),
+      }))
+      .filter(({ text, error }) => Math.abs(error) > 1 + text.length / 2);
+  }
+
+  await step("in the page's font, a board's labels fit the measured width, and nearly fill it", async () => {
+    expect((await misfits()).filter(({ ratio }) => ratio > 1 || ratio < 0.85)).toEqual([]);
+  });
+
+  await step("in a file's font, they are as wide as they were measured", async () => {
+    await page.locator("svg [font-family]").evaluateAll((all) => {
+      for (const one of all) one.style.fontFamily = one.getAttribute("font-family")!;
+    });
+    expect(await misfits()).toEqual([]);
   });
 
   for (const [name, theme] of themes)

@@ -16,6 +16,8 @@ async function openRaft(window: EditorWindow): Promise<Frame> {
   return labIn(window);
 }
 
+const listGoals = (lab: Frame): Promise<void> => lab.locator(".goals-toggle").click();
+
 const wonGoals = (lab: Frame): Promise<string[]> =>
   lab.getByRole("list", { name: "Goals" }).locator(".is-won").allTextContents();
 
@@ -35,6 +37,7 @@ test("what was won in a simulation's own tab, also in version 0.8, is ticked bes
   await window.openSession("s2");
   const beside = await openRaft(window);
   await simulationBeside(beside).getByRole("button", { name: "Break it" }).click();
+  await listGoals(beside);
   await eventually(() => wonGoals(beside)).toEqual(["Get two leaders at onceIt took 2 moves."]);
   expect(await beside.getByRole("button", { name: "Invent it (done)" }).count()).toBe(1);
 });
@@ -46,6 +49,7 @@ test("a goal that is won beside the text is ticked in the simulation's own tab",
   await beside.getByRole("button", { name: "Break it" }).click();
   for (const link of ["Link S1–S2", "Link S1–S3"]) await beside.getByRole("button", { name: link }).press("Enter");
   await beside.getByRole("button", { name: "Next goal" }).click();
+  await listGoals(beside);
   await eventually(() => wonGoals(beside)).toHaveLength(1);
   const won = await wonGoals(beside);
   await editor.settled();
@@ -53,6 +57,7 @@ test("a goal that is won beside the text is ticked in the simulation's own tab",
 
   const own = await openRaft(window);
   await own.getByRole("button", { name: "Break it" }).click();
+  await listGoals(own);
   await eventually(() => wonGoals(own)).toEqual(won);
 });
 
@@ -60,6 +65,7 @@ test("an open simulation ticks a goal that was won in another tab, once the user
   const { window } = await openWorkspace();
   const lab = await openRaft(window);
   await lab.getByRole("button", { name: "Break it" }).click();
+  await listGoals(lab);
   await lab.getByRole("list", { name: "Goals" }).waitFor();
   await lab.evaluate(() => {
     localStorage.setItem("idsrg goals raft", '[["twoLeaders",2]]');

@@ -41,10 +41,14 @@ export function writtenProperty({ properties }: AnchorsFile, key: string): unkno
 export function recordedPapers(anchors: AnchorsFile, mainReading?: string): readonly RecordedPaper[] {
   const { papers } = anchors;
   if (Array.isArray(papers)) return asRecordedPapers(papers);
-  const [citekey, title, authors, year, link] = ["citekey", "title", "authors", "year", "url"].map((key) =>
-    writtenProperty(anchors, key),
-  );
-  return asRecordedPapers([{ id: mainReading ?? citekey, title, authors, year, link }]);
+  const paper = {
+    id: mainReading ?? writtenProperty(anchors, "citekey"),
+    title: writtenProperty(anchors, "title"),
+    authors: writtenProperty(anchors, "authors"),
+    year: writtenProperty(anchors, "year"),
+    link: writtenProperty(anchors, "url"),
+  };
+  return asRecordedPapers([paper]);
 }
 
 /** Whether a session still lists a paper under the id by which the notes cite it. */

@@ -132,7 +132,7 @@ const answeredCalls = ({ played }: ClocksView) =>
       : [],
   );
 
-/** Returns whether nothing is broken, no clock has been set by hand, and no call is under way. */
+/** Returns whether nothing is broken, no clock has been set by hand, and no call is in flight. */
 const isUndisturbed = (view: ClocksView): boolean =>
   !repairOf(view) &&
   view.played.every(({ kind }) => kind !== "clock") &&

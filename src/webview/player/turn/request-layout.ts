@@ -57,7 +57,7 @@ function firstSlots(offers: readonly Offer[], room: number): readonly Slot[] {
   return [];
 }
 
-/** Divides a width so that nobody gets more than they want while another has less (max-min fairness). */
+/** Divides a width by max-min fairness: small demands are met in full, and the others share the rest equally. */
 function fairShares(wanted: readonly number[], width: number): readonly number[] {
   const spare = width - sum(wanted);
   if (spare >= 0) return wanted.map((one) => one + spare / wanted.length);

@@ -1,12 +1,13 @@
-// Animations, as pure functions from time to a list of shapes.
+// Animations, as pure functions from time to a frame.
 import { clamp } from "../../base/numbers";
+import { type Frame, shapesIn } from "./frame";
 import type { Shape } from "./shapes";
 import { tween } from "./tween";
 
 export interface DiagramAnimation {
   /** In milliseconds. */
   readonly duration: number;
-  frame(time: number): readonly Shape[];
+  frame(time: number): Frame;
 }
 
 export const easeInOut = (share: number): number => share * share * (3 - 2 * share);
@@ -23,10 +24,10 @@ export function whileUnchanged<A extends readonly number[], R>(draw: (...inputs:
 const CROSS_FADE_MS = 180;
 
 /** Cross-fades between two frames, for going back and for jumps. */
-export const crossFade = (from: readonly Shape[], to: readonly Shape[]): DiagramAnimation => ({
-  duration: CROSS_FADE_MS,
-  frame: (time) => tween(from, to, easeInOut(clamp(time / CROSS_FADE_MS, 0, 1))),
-});
+export function crossFade(from: Frame, to: readonly Shape[]): DiagramAnimation {
+  const shapes = tween(shapesIn(from), to);
+  return { duration: CROSS_FADE_MS, frame: (time) => shapes(easeInOut(clamp(time / CROSS_FADE_MS, 0, 1))) };
+}
 
 /** Squeezes `count` animations into equal parts of `duration`. Each is built when it is first needed. */
 export function timeLapse(
@@ -35,7 +36,7 @@ export function timeLapse(
   duration: number,
 ): DiagramAnimation {
   const parts: DiagramAnimation[] = [];
-  const frame = (time: number): readonly Shape[] => {
+  const frame = (time: number): Frame => {
     const position = (time / duration) * count;
     const index = Math.min(Math.floor(position), count - 1);
     const part = (parts[index] ??= partAt(index));

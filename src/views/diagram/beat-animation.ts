@@ -23,9 +23,10 @@ import {
   type WaveShapes,
 } from "./pose";
 import { diagramShapes } from "./diagram";
+import { fadeTogether, type Frame } from "./frame";
 import { pill, type Shape } from "./shapes";
 import { endingDots, isLoss, isVisibleValue, type Keyframe } from "./keyframe";
-import { fadeShape, tween } from "./tween";
+import { tween } from "./tween";
 
 /** The length of phase 1 in milliseconds, by cause. A message that was not labelled before needs time to be read. */
 const CAUSE_MS = { namedMessage: 520, newMessage: 1150, timeout: 1400, other: 320 };
@@ -65,6 +66,8 @@ export function animateBeat(
   );
   // If both keyframes have the same callout, keep it on screen instead of fading it out and in.
   const keepsMarks = deepEqual(from.marks, to.marks);
+  const ground = tween(from.ground, to.ground);
+  const bodies = tween(from.bodies, to.bodies);
   const paths = strayMotion(from, to, events, arriving, strayPaths);
   const strays = strayMotion(from, to, events, arriving, strayMarks);
 
@@ -76,16 +79,14 @@ export function animateBeat(
   const departingWave = whileUnchanged((departure: number, opacity: number) =>
     departures.map((one) => travellerShapes(one, { share: one.share * departure, opacity })),
   );
-  const timers = whileUnchanged((approach: number, change: number, leaving: number) =>
-    runningTimers(from, to, { approach, change, leaving }),
-  );
+  const timers = whileUnchanged(timerMotion(from, to));
   const ripples = whileUnchanged((progress: number) => rippleShapes(to, progress));
-  const marks = whileUnchanged((leaving: number, focus: number) => [
-    ...(keepsMarks ? [] : from.marks.map((shape) => fadeShape({ ...shape, key: `old ${shape.key}` }, leaving))),
-    ...to.marks.map((shape) => fadeShape(shape, keepsMarks ? 1 : focus)),
-  ]);
+  const marks = (leaving: number, focus: number): Frame =>
+    keepsMarks
+      ? to.marks
+      : [...fadeTogether("old marks", from.marks, leaving), ...fadeTogether("new marks", to.marks, focus)];
 
-  const frame = (time: number): readonly Shape[] => {
+  const frame = (time: number): Frame => {
     if (time >= duration) return diagramShapes(to);
     const leaving = 1 - easeInOut(within(time, 0, FADE_MS));
     const approach = within(time, 0, changeAt);
@@ -96,12 +97,12 @@ export function animateBeat(
       ...departingWave(easeOut(within(time, departAt, departureMs)), within(time, departAt, 120)),
     ]);
     return [
-      ...tween(from.ground, to.ground, change),
+      ...ground(change),
       ...wave.paths,
       ...paths(easeInOut(approach), change),
       ...ripples(within(time, changeAt, 2 * CHANGE_MS)),
       ...timers(approach, change, leaving),
-      ...tween(from.bodies, to.bodies, change),
+      ...bodies(change),
       ...strays(easeInOut(approach), change),
       ...wave.bodies,
       ...wave.names,
@@ -122,19 +123,27 @@ function rippleShapes({ cast, icons }: Keyframe, progress: number): readonly Sha
     );
 }
 
-/** Runs the timers down during phase 1, and cross-fades to their new values during phase 2. */
-function runningTimers(
-  from: Keyframe,
-  to: Keyframe,
-  { approach, change, leaving }: Readonly<Record<"approach" | "change" | "leaving", number>>,
-): readonly Shape[] {
-  const clock = lerp(from.now, to.cast?.events[0]?.at ?? to.now, approach);
+/**
+ * Runs the timers down during phase 1, and cross-fades to their new values during phase 2. What is the same before and
+ * after, as most dials are, stands still.
+ */
+function timerMotion(from: Keyframe, to: Keyframe): (approach: number, change: number, leaving: number) => Frame {
+  const timersAt = ({ nodes }: Keyframe, now: number) => nodes.flatMap((node) => timerShapes(node, now));
+  const clockAt = (approach: number): number => lerp(from.now, to.cast?.events[0]?.at ?? to.now, approach);
   const lead = to.cast?.lead;
-  const old = from.nodes.flatMap((node) => timerShapes(node, clock));
-  return [
-    ...old.map((shape) => fadeShape({ ...shape, key: `old ${shape.key}` }, 1 - change)),
-    ...(lead?.action.type === "fire" ? countdownShapes(from, lead.node, clock, 1 - Math.max(leaving, change)) : []),
-    ...to.nodes.flatMap((node) => timerShapes(node, to.now)).map((shape) => fadeShape(shape, change)),
+  const next = timersAt(to, to.now);
+  const ends = [0, 1].map((approach) => timersAt(from, clockAt(approach)));
+  const still = next.filter((shape) => ends.every((shapes) => shapes.some((other) => deepEqual(other, shape))));
+  const changes = ({ key }: Shape): boolean => !still.some((shape) => shape.key === key);
+  const fresh = next.filter(changes);
+  const old = whileUnchanged((approach: number) => timersAt(from, clockAt(approach)).filter(changes));
+  return (approach, change, leaving) => [
+    ...still,
+    ...fadeTogether("old timers", old(approach), 1 - change),
+    ...(lead?.action.type === "fire"
+      ? countdownShapes(from, lead.node, clockAt(approach), 1 - Math.max(leaving, change))
+      : []),
+    ...fadeTogether("new timers", fresh, change),
   ];
 }
 
@@ -200,7 +209,7 @@ function strayMotion(
   events: readonly TraceEvent[],
   arriving: ReadonlySet<number>,
   dotShapes: (dot: MessageDot) => readonly Shape[],
-): (approach: number, change: number) => readonly Shape[] {
+): (approach: number, change: number) => Frame {
   const sent = new Set(events.flatMap((event) => event.sent.map(({ id }) => id)));
   const ending = events.flatMap(({ action, packet }): readonly MessageDot[] => {
     if (action.type !== "deliver" || !packet || arriving.has(packet.id)) return [];
@@ -214,12 +223,13 @@ function strayMotion(
     .filter(isStaying)
     .flatMap((dot) => dotShapes(isVisibleValue(dot) ? { ...dot, opacity: 1 } : dot));
   const between = to.dots.filter(({ packet }) => !sent.has(packet.id)).flatMap(dotShapes);
-  const after = to.dots.flatMap(dotShapes);
+  const approaching = tween(before, between);
+  const changing = tween(between, to.dots.flatMap(dotShapes));
   return (approach, change) =>
     change > 0
-      ? tween(between, after, change)
+      ? changing(change)
       : [
-          ...tween(before, between, approach),
+          ...approaching(approach),
           ...ending.flatMap((dot) => dotShapes({ ...dot, share: lerp(dot.share, 1, approach) })),
         ];
 }

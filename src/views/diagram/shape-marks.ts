@@ -1,8 +1,9 @@
 // Converts a diagram's shapes to marks, which resolves each paint and tint to colours.
 import { type Colour, type Hue, mix, pale, tintHues } from "../draw/colours";
 import { arcPath, arrow, curvePath } from "../draw/curves";
-import { type Mark, type Marks, type MarkStyle, path, rect, text } from "../draw/marks";
+import { group, type Mark, type Marks, type MarkStyle, path, rect, text } from "../draw/marks";
 import type { Palette } from "../tint";
+import type { Frame, FramePart } from "./frame";
 import type { Paint, Shape, TextColour } from "./shapes";
 
 const PAINTS: Readonly<Record<Paint, (tint: Hue) => MarkStyle>> = {
@@ -44,12 +45,17 @@ export const hueOf = ({ tint }: Pick<Shape, "tint">, tints: Palette): Hue =>
   tintHues[tints.of(tint)?.slot ?? -1] ?? "grey";
 
 /** Invisible shapes are skipped before `hueOf`, so that they do not use up a tint. */
-export const isVisible = ({ opacity = 1 }: Shape): boolean => opacity >= 0.01;
+export const isVisible = ({ opacity = 1 }: FramePart): boolean => opacity >= 0.01;
 
-export const shapeMarks = (shapes: readonly Shape[], tints: Palette): Marks =>
-  shapes.filter(isVisible).map((shape) => shapeMark(shape, hueOf(shape, tints)));
+export const shapeMarks = (frame: Frame, tints: Palette): Marks =>
+  frame.filter(isVisible).map((part) => partMark(part, tints));
 
-export function shapeMark(shape: Shape, tint: Hue): Mark {
+export const partMark = (part: FramePart, tints: Palette): Mark =>
+  part.kind === "group"
+    ? group(shapeMarks(part.shapes, tints), { opacity: part.opacity })
+    : shapeMark(part, hueOf(part, tints));
+
+function shapeMark(shape: Shape, tint: Hue): Mark {
   const { opacity } = shape;
   if (shape.kind === "text") {
     const { ink, size, bold, align = "middle" } = shape;

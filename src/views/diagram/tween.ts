@@ -1,41 +1,59 @@
-// Interpolates between two lists of shapes. The result is again a list of shapes, so tweens can be nested.
+// Interpolates between two lists of shapes.
 import { deepEqual } from "../../kernel/canonical";
 import { lerpPoint, lerp } from "../draw/geometry";
+import { fadeShape, fadeTogether, type Frame } from "./frame";
 import type { Shape } from "./shapes";
 
+/** Returns something as it is at a share of the way, from 0 to 1. */
+type Tween<T> = (share: number) => T;
+
 /** Shapes with the same key move. Where their looks differ they also cross-fade, and all others fade in or out. */
-export function tween(from: readonly Shape[], to: readonly Shape[], share: number): readonly Shape[] {
-  if (share <= 0) return from;
-  if (share >= 1) return to;
-  const leaving = new Map(from.map((shape) => [shape.key, shape]));
-  const current = to.flatMap((shape): readonly Shape[] => {
-    const old = leaving.get(shape.key);
-    if (old?.kind !== shape.kind) return [fadeShape(interpolateShape(seedOf(shape), shape, share), share)];
-    leaving.delete(shape.key);
-    if (deepEqual(old, shape)) return [shape];
-    const now = interpolateShape(old, shape, share);
-    if (styleKey(old) === styleKey(shape))
-      return [{ ...now, opacity: lerp(old.opacity ?? 1, shape.opacity ?? 1, share) }];
-    // Overlapping texts are unreadable, so fade the old one out before the new one fades in.
-    const inTurn = old.kind === "text" && shape.kind === "text" && old.text !== shape.text;
-    const [out, into] = inTurn ? [1 - 2 * share, 2 * share - 1] : [1 - share ** 2, 1 - (1 - share) ** 2];
-    return [
-      fadeShape({ ...interpolateShape(shape, old, 1 - share), key: `${old.key} was ${styleKey(old)}` }, out),
-      fadeShape(now, into),
-    ];
-  });
-  const fadingOut = [...leaving.values()].map((shape) => fadeShape(shape, 1 - share));
-  return [
-    ...fadingOut.filter(({ kind }) => kind !== "text"),
-    ...current,
-    ...fadingOut.filter(({ kind }) => kind === "text"),
-  ];
+export function tween(from: readonly Shape[], to: readonly Shape[]): Tween<Frame> {
+  let between: Tween<Frame> | undefined;
+  return (share) => (share <= 0 ? from : share >= 1 ? to : (between ??= matchShapes(from, to))(share));
 }
 
-export const fadeShape = (shape: Shape, by: number): Shape => ({
-  ...shape,
-  opacity: (shape.opacity ?? 1) * Math.max(by, 0),
-});
+/** Does the work that is the same for all frames. */
+function matchShapes(from: readonly Shape[], to: readonly Shape[]): Tween<Frame> {
+  const leaving = new Map(from.map((shape) => [shape.key, shape]));
+  const current = to.flatMap((shape): readonly Tween<Shape>[] => {
+    const old = leaving.get(shape.key);
+    if (old?.kind !== shape.kind) return [fading(motion(seedOf(shape), shape), (share) => share)];
+    leaving.delete(shape.key);
+    return changeOf(old, shape);
+  });
+  const gone = [...leaving.values()];
+  const beneath = fadingOut(gone.filter(({ kind }) => kind !== "text"));
+  const above = fadingOut(gone.filter(({ kind }) => kind === "text"));
+  return (share) => [...beneath(share), ...current.map((shape) => shape(share)), ...above(share)];
+}
+
+function fadingOut(shapes: readonly Shape[]): Tween<Frame> {
+  const key = `leaving ${shapes[0]?.key}`;
+  return (share) => fadeTogether(key, shapes, 1 - share);
+}
+
+function changeOf(old: Shape, shape: Shape): readonly Tween<Shape>[] {
+  if (deepEqual(old, shape)) return [() => shape];
+  const now = motion(old, shape);
+  if (styleKey(old) === styleKey(shape))
+    return [(share) => ({ ...now(share), opacity: lerp(old.opacity ?? 1, shape.opacity ?? 1, share) })];
+  const back = motion(shape, { ...old, key: `${old.key} was ${styleKey(old)}` });
+  const was: Tween<Shape> = (share) => back(1 - share);
+  // Overlapping texts are unreadable, so fade the old one out before the new one fades in.
+  return old.kind === "text" && shape.kind === "text" && old.text !== shape.text
+    ? [fading(was, (share) => 1 - 2 * share), fading(now, (share) => 2 * share - 1)]
+    : [fading(was, (share) => 1 - share ** 2), fading(now, (share) => 1 - (1 - share) ** 2)];
+}
+
+const fading =
+  (shape: Tween<Shape>, by: Tween<number>): Tween<Shape> =>
+  (share) =>
+    fadeShape(shape(share), by(share));
+
+/** Most shapes that change stay where they are, and then need no interpolation. */
+const motion = (from: Shape, to: Shape): Tween<Shape> =>
+  deepEqual(interpolateShape(from, to, 0), to) ? () => to : (share) => interpolateShape(from, to, share);
 
 /** Returns a string that is equal for two shapes if they look the same, wherever they are. */
 export function styleKey(shape: Shape): string {

@@ -9,7 +9,7 @@ import { crossFade, type DiagramAnimation } from "../../views/diagram/animation"
 import { lerp } from "../../views/draw/geometry";
 import { HitTargetsView } from "../../views/diagram/hit-targets-view";
 import { diagramShapes } from "../../views/diagram/diagram";
-import type { Shape } from "../../views/diagram/shapes";
+import type { Frame } from "../../views/diagram/frame";
 import type { Keyframe } from "../../views/diagram/keyframe";
 import type { InteractionHandlers, SelectionTarget } from "../../views/selection";
 import { prefersReducedMotion } from "../platform/reduced-motion";
@@ -105,7 +105,7 @@ export function DiagramPane(props: DiagramPaneProps): JSX.Element {
 interface RenderedDiagram {
   readonly diagram: Keyframe;
   readonly cursor: number;
-  readonly shapes: readonly Shape[];
+  readonly shapes: Frame;
   readonly isAtRest: boolean;
 }
 

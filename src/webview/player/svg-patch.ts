@@ -29,7 +29,8 @@ export function patchSvg(dom: ChildNode, old: Content | undefined, node: Content
   const after = node.attributes;
   for (const name in before) if (!(name in after)) element.removeAttribute(name);
   for (const name in after) if (after[name] !== before[name]) element.setAttribute(name, String(after[name]));
-  node.children?.forEach((child, at) => patchSvg(dom.childNodes[at] as ChildNode, old.children?.[at], child));
+  if (node.children !== old.children)
+    node.children?.forEach((child, at) => patchSvg(dom.childNodes[at] as ChildNode, old.children?.[at], child));
   return dom;
 }
 

@@ -2,7 +2,7 @@
 import { clamp } from "../../../base/numbers";
 import { inflateRect, type Point, type Rect, type Size } from "../../draw/geometry";
 import { box, pill } from "../shapes";
-import { fadeShape } from "../tween";
+import { fadeShape } from "../frame";
 import {
   type Canvas,
   CARD_COST,

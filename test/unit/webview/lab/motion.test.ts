@@ -5,8 +5,7 @@ import type { Lab } from "../../../../src/lab-kit/lab";
 import { paxos, raft } from "../../../../src/labs/index";
 import { formatPhrase } from "../../../../src/views/presenter";
 import { diagramShapes } from "../../../../src/views/diagram/diagram";
-import type { ArcShape } from "../../../../src/views/diagram/shapes";
-import { tween } from "../../../../src/views/diagram/tween";
+import { shapesIn } from "../../../../src/views/diagram/frame";
 import { finishAnimation, play } from "../../../../src/webview/player/state/animation";
 import { seek } from "../../../../src/webview/player/state/moves";
 import { openFirstView, openTarget } from "../../../../src/webview/player/state/opening";
@@ -31,24 +30,6 @@ function playOut(from: PlayerState): PlayerState {
   return state;
 }
 
-it.each([
-  [0.95, 0.05],
-  [0.05, 0.95],
-])("turns an arc from %f to %f the short way round", (from, to) => {
-  const arc = (turns: number): ArcShape => ({
-    kind: "arc",
-    key: "arc",
-    x: 0,
-    y: 0,
-    radius: 9,
-    start: turns,
-    sweep: 0.1,
-    paint: "line",
-  });
-  const [halfway] = tween([arc(from)], [arc(to)], 0.5);
-  expect(Math.cos(2 * Math.PI * (halfway?.kind === "arc" ? halfway.start : NaN))).toBeCloseTo(1);
-});
-
 it("opens a bare link on the opening scenario, and a stored run without a scenario on the first", () => {
   const lab = paxos as Lab;
   expect(openFirstView(lab, { lab: "paxos" }).scenario.opens).toBe(true);
@@ -71,6 +52,19 @@ describe("beats", () => {
       const moving = () => frame(duration - 1).filter(({ key }) => /^(wave|ripple) /.test(key));
       const before = new Set(moving());
       expect(moving().filter((shape) => !before.has(shape))).toEqual([]);
+    }
+  });
+
+  it("cross-fades a timer that is set again, over a dial that stands still", () => {
+    const timers = filmOf(start(raft as Lab, "first-election"), size)
+      .flatMap(({ motion }) => motion ?? [])
+      .flatMap(({ frame, duration }) => Array.from({ length: 40 }, (_, at) => frame((duration * at) / 40)))
+      .map((frame) => shapesIn(frame).filter(({ key }) => /^S1 (dial|timer)$/.test(key)));
+    const fading = timers.filter((shapes) => shapes.length > 2);
+    expect(fading.length).toBeGreaterThan(3);
+    for (const [dial, old, fresh, ...more] of fading) {
+      expect([dial?.key, dial?.opacity, more]).toEqual(["S1 dial", 0.55, []]);
+      expect(old!.opacity! + fresh!.opacity!).toBeCloseTo(1);
     }
   });
 

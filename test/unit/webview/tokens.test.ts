@@ -61,7 +61,7 @@ it("defines sizes, radii and layers in no other sheet", () => {
 
 it("uses only the listed breakpoints, in style sheets and in scripts", () => {
   const listed = new Set(tokens.text.match(/(?<=^ \* {3})\d+(px|ch)/gm));
-  const queries = matchesIn(files, /@(media|container)[^{]+|matchMedia\([^;]+/g);
+  const queries = matchesIn(files, /@(media|container)[^{]+|matchMedia\([^;]+|"\((?:width|height) [^"]+/g);
   const stray = queries.filter(({ found }) => found.match(/\d[\d.]*[a-z]+/g)?.some((length) => !listed.has(length)));
   expect(queries.length).toBeGreaterThan(0);
   expect(stray).toEqual([]);

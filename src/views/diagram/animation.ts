@@ -1,6 +1,6 @@
 // Animations, as pure functions from time to a frame.
 import { clamp } from "../../base/numbers";
-import { type Frame, shapesIn } from "./frame";
+import { type Frame, flattenFrame } from "./frame";
 import type { Shape } from "./shapes";
 import { tween } from "./tween";
 
@@ -25,7 +25,7 @@ const CROSS_FADE_MS = 180;
 
 /** Cross-fades between two frames, for going back and for jumps. */
 export function crossFade(from: Frame, to: readonly Shape[]): DiagramAnimation {
-  const shapes = tween(shapesIn(from), to);
+  const shapes = tween(flattenFrame(from), to);
   return { duration: CROSS_FADE_MS, frame: (time) => shapes(easeInOut(clamp(time / CROSS_FADE_MS, 0, 1))) };
 }
 

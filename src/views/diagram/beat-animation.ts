@@ -1,4 +1,4 @@
-// Animates one *beat* (a group of steps under one caption) as a pure function from time to shapes. Its first and last
+// Animates one *beat* (a group of steps under one caption) as a pure function from time to frames. Its first and last
 // frames are the diagrams (*keyframes*) before and after the beat. The messages that the beat is about are its *wave*,
 // and all others are *strays*.
 //
@@ -124,8 +124,8 @@ function rippleShapes({ cast, icons }: Keyframe, progress: number): readonly Sha
 }
 
 /**
- * Runs the timers down during phase 1, and cross-fades to their new values during phase 2. What is the same before and
- * after, as most dials are, stands still.
+ * Runs the timers down during phase 1, and cross-fades to their new values during phase 2. Shapes that do not change,
+ * such as most dials, are not faded.
  */
 function timerMotion(from: Keyframe, to: Keyframe): (approach: number, change: number, leaving: number) => Frame {
   const timersAt = ({ nodes }: Keyframe, now: number) => nodes.flatMap((node) => timerShapes(node, now));
@@ -134,9 +134,13 @@ function timerMotion(from: Keyframe, to: Keyframe): (approach: number, change: n
   const next = timersAt(to, to.now);
   const ends = [0, 1].map((approach) => timersAt(from, clockAt(approach)));
   const still = next.filter((shape) => ends.every((shapes) => shapes.some((other) => deepEqual(other, shape))));
-  const changes = ({ key }: Shape): boolean => !still.some((shape) => shape.key === key);
-  const fresh = next.filter(changes);
-  const old = whileUnchanged((approach: number) => timersAt(from, clockAt(approach)).filter(changes));
+  const isChanging = ({ key }: Shape): boolean => !still.some((shape) => shape.key === key);
+  const fresh = next.filter(isChanging);
+  const old = whileUnchanged((approach: number) =>
+    timersAt(from, clockAt(approach))
+      .filter(isChanging)
+      .map((shape) => ({ ...shape, key: `old ${shape.key}` })),
+  );
   return (approach, change, leaving) => [
     ...still,
     ...fadeTogether("old timers", old(approach), 1 - change),

@@ -45,7 +45,7 @@ interface Stroked extends Common {
   /** Stroke width in pixels. */
   readonly weight?: number;
   /** Replaces the paint, for a prop that has colours of its own. */
-  readonly style?: MarkStyle;
+  readonly style?: Omit<MarkStyle, "opacity">;
 }
 
 /** A rectangle, a pill or a disc. */

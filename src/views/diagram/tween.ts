@@ -4,7 +4,7 @@ import { lerpPoint, lerp } from "../draw/geometry";
 import { fadeShape, fadeTogether, type Frame } from "./frame";
 import type { Shape } from "./shapes";
 
-/** Returns something as it is at a share of the way, from 0 to 1. */
+/** Maps progress, from 0 to 1, to a value. */
 type Tween<T> = (share: number) => T;
 
 /** Shapes with the same key move. Where their looks differ they also cross-fade, and all others fade in or out. */
@@ -13,14 +13,14 @@ export function tween(from: readonly Shape[], to: readonly Shape[]): Tween<Frame
   return (share) => (share <= 0 ? from : share >= 1 ? to : (between ??= matchShapes(from, to))(share));
 }
 
-/** Does the work that is the same for all frames. */
+/** Pairs the shapes by key, once for all frames. */
 function matchShapes(from: readonly Shape[], to: readonly Shape[]): Tween<Frame> {
   const leaving = new Map(from.map((shape) => [shape.key, shape]));
   const current = to.flatMap((shape): readonly Tween<Shape>[] => {
     const old = leaving.get(shape.key);
-    if (old?.kind !== shape.kind) return [fading(motion(seedOf(shape), shape), (share) => share)];
+    if (old?.kind !== shape.kind) return [fading(tweenGeometry(seedOf(shape), shape), (share) => share)];
     leaving.delete(shape.key);
-    return changeOf(old, shape);
+    return tweenShape(old, shape);
   });
   const gone = [...leaving.values()];
   const beneath = fadingOut(gone.filter(({ kind }) => kind !== "text"));
@@ -33,12 +33,12 @@ function fadingOut(shapes: readonly Shape[]): Tween<Frame> {
   return (share) => fadeTogether(key, shapes, 1 - share);
 }
 
-function changeOf(old: Shape, shape: Shape): readonly Tween<Shape>[] {
+function tweenShape(old: Shape, shape: Shape): readonly Tween<Shape>[] {
   if (deepEqual(old, shape)) return [() => shape];
-  const now = motion(old, shape);
+  const now = tweenGeometry(old, shape);
   if (styleKey(old) === styleKey(shape))
     return [(share) => ({ ...now(share), opacity: lerp(old.opacity ?? 1, shape.opacity ?? 1, share) })];
-  const back = motion(shape, { ...old, key: `${old.key} was ${styleKey(old)}` });
+  const back = tweenGeometry(shape, { ...old, key: `${old.key} was ${styleKey(old)}` });
   const was: Tween<Shape> = (share) => back(1 - share);
   // Overlapping texts are unreadable, so fade the old one out before the new one fades in.
   return old.kind === "text" && shape.kind === "text" && old.text !== shape.text
@@ -52,7 +52,7 @@ const fading =
     fadeShape(shape(share), by(share));
 
 /** Most shapes that change stay where they are, and then need no interpolation. */
-const motion = (from: Shape, to: Shape): Tween<Shape> =>
+const tweenGeometry = (from: Shape, to: Shape): Tween<Shape> =>
   deepEqual(interpolateShape(from, to, 0), to) ? () => to : (share) => interpolateShape(from, to, share);
 
 /** Returns a string that is equal for two shapes if they look the same, wherever they are. */

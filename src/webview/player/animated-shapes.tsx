@@ -25,11 +25,11 @@ export class AnimatedShapes extends Component<ShapesProps> {
     const previous = this.#drawn;
     const old = this.#elements ?? Array.from(group.childNodes);
     this.#drawn = drawParts(next.shapes, next.tints, previous);
-    this.#elements = this.#drawn.map(({ drawing: { node }, before = -1 }) => {
-      const element = old[before];
-      return element ? patchSvg(element, previous[before]?.drawing.node, node) : createSvg(node);
+    this.#elements = this.#drawn.map(({ svg: { node }, previousIndex = -1 }) => {
+      const element = old[previousIndex];
+      return element ? patchSvg(element, previous[previousIndex]?.svg.node, node) : createSvg(node);
     });
-    if (this.#drawn.length !== previous.length || this.#drawn.some(({ before }, at) => before !== at))
+    if (this.#drawn.length !== previous.length || this.#drawn.some(({ previousIndex }, at) => previousIndex !== at))
       arrangeChildren(group, this.#elements);
     return false;
   }
@@ -37,7 +37,7 @@ export class AnimatedShapes extends Component<ShapesProps> {
   override render(): JSX.Element {
     return (
       <g class="shapes" ref={this.#group} {...inheritedAttributes}>
-        {this.#drawn.map(({ drawing }) => toElement(drawing.node))}
+        {this.#drawn.map(({ svg }) => toElement(svg.node))}
       </g>
     );
   }

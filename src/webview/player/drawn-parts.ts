@@ -2,14 +2,14 @@
 import { roundToHundredth } from "../../base/numbers";
 import { deepEqual } from "../../kernel/canonical";
 import type { Frame, FramePart } from "../../views/diagram/frame";
-import { hueOf, isVisible, partMark } from "../../views/diagram/shape-marks";
-import { type Hue, themeColour } from "../../views/draw/colours";
+import { isVisible, partMark } from "../../views/diagram/shape-marks";
+import { themeColour } from "../../views/draw/colours";
 import { markToSvg, type SvgNode } from "../../views/draw/marks-svg";
 import type { Palette } from "../../views/tint";
 
-interface Drawing {
+interface PartSvg {
   readonly part: FramePart;
-  readonly hue: Hue | undefined;
+  readonly tints: Palette;
   /** The part at full opacity and its SVG, which serve for as long as it only fades. */
   readonly opaque: FramePart;
   readonly opaqueNode: SvgNode;
@@ -17,14 +17,15 @@ interface Drawing {
 }
 
 export interface DrawnPart {
-  readonly drawing: Drawing;
+  readonly svg: PartSvg;
   /** The index of the part with the same key in the previous frame. */
-  readonly before: number | undefined;
+  readonly previousIndex: number | undefined;
 }
 
 /**
- * Timers and routes change most often, so a bare stroke takes a form that is cheaper to change: it inherits its colour,
- * whose variable is then not resolved again, and it fades without becoming a paint effect.
+ * Applies `opacity` to an opaque node. Timers and routes change most often, so a bare stroke takes a form that is
+ * cheaper to change: it inherits its colour, whose variable is then not resolved again, and it fades without becoming a
+ * paint effect.
  */
 function fadeNode(node: SvgNode, opacity = 1): SvgNode {
   const shown = roundToHundredth(Math.min(opacity, 1));
@@ -36,28 +37,26 @@ function fadeNode(node: SvgNode, opacity = 1): SvgNode {
   return { tag: "g", attributes: { stroke }, children: [child] };
 }
 
-function drawPart(part: FramePart, tints: Palette, old: Drawing | undefined): Drawing | undefined {
-  const hue = part.kind === "group" ? undefined : hueOf(part, tints);
-  const alike = old?.hue === hue ? old : undefined;
-  if (alike?.part === part) return alike;
+function drawPart(part: FramePart, tints: Palette, previous: PartSvg | undefined): PartSvg | undefined {
+  if (previous?.part === part && previous.tints === tints) return previous;
   const opaque = { ...part, opacity: 1 };
-  const kept = alike && deepEqual(alike.opaque, opaque) ? alike : undefined;
-  const opaqueNode = kept?.opaqueNode ?? markToSvg(partMark(opaque, tints), themeColour);
+  const cached = previous?.tints === tints && deepEqual(previous.opaque, opaque) ? previous : undefined;
+  const opaqueNode = cached?.opaqueNode ?? markToSvg(partMark(opaque, tints), themeColour);
   if (!opaqueNode) return undefined;
-  const node = kept && kept.part.opacity === part.opacity ? kept.node : fadeNode(opaqueNode, part.opacity);
-  return { part, hue, opaque, opaqueNode, node };
+  const node = cached && cached.part.opacity === part.opacity ? cached.node : fadeNode(opaqueNode, part.opacity);
+  return { part, tints, opaque, opaqueNode, node };
 }
 
 export function drawParts(frame: Frame, tints: Palette, previous: readonly DrawnPart[]): readonly DrawnPart[] {
   const unmatched = new Map<string, number>();
-  previous.forEach(({ drawing }, at) => unmatched.set(drawing.part.key, at));
+  previous.forEach(({ svg }, at) => unmatched.set(svg.part.key, at));
   const drawn: DrawnPart[] = [];
   for (const part of frame) {
     if (!isVisible(part)) continue;
-    const before = unmatched.get(part.key);
+    const previousIndex = unmatched.get(part.key);
     unmatched.delete(part.key);
-    const drawing = drawPart(part, tints, before === undefined ? undefined : previous[before]?.drawing);
-    if (drawing) drawn.push({ drawing, before });
+    const svg = drawPart(part, tints, previousIndex === undefined ? undefined : previous[previousIndex]?.svg);
+    if (svg) drawn.push({ svg, previousIndex });
   }
   return drawn;
 }

@@ -1,7 +1,7 @@
 // The frames between two lists of shapes.
 import { expect, it } from "vitest";
 import { crossFade } from "../../../src/views/diagram/animation";
-import { fadeTogether, shapesIn } from "../../../src/views/diagram/frame";
+import { fadeTogether, flattenFrame } from "../../../src/views/diagram/frame";
 import { type ArcShape, disc, text } from "../../../src/views/diagram/shapes";
 import { tween } from "../../../src/views/diagram/tween";
 
@@ -28,7 +28,7 @@ it("grows a new shape as it fades in", () => {
 
 it("fades an old text out before the new one fades in, while both move", () => {
   const frames = tween([text("a", at(0), "old")], [text("a", at(40), "new")]);
-  const shown = (share: number) => shapesIn(frames(share)).filter(({ opacity }) => opacity !== 0);
+  const shown = (share: number) => flattenFrame(frames(share)).filter(({ opacity }) => opacity !== 0);
   expect(shown(0.25)).toMatchObject([{ text: "old", x: 10, opacity: 0.5 }]);
   expect(shown(0.75)).toMatchObject([{ text: "new", x: 30, opacity: 0.5, key: "a" }]);
 });

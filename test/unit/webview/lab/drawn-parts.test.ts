@@ -10,7 +10,7 @@ import { filmOf } from "../../../player/film";
 
 const tints = new Palette();
 const dot = (key: string, x = 0) => disc(key, { x, y: 0 }, 5, { paint: "solid", tint: "value" });
-const nodesOf = (drawn: ReturnType<typeof drawParts>) => drawn.map(({ drawing }) => drawing.node);
+const nodesOf = (drawn: ReturnType<typeof drawParts>) => drawn.map(({ svg }) => svg.node);
 
 function drawTwice(first: Frame, second: Frame, secondTints = tints) {
   const before = drawParts(first, tints, []);
@@ -19,18 +19,15 @@ function drawTwice(first: Frame, second: Frame, secondTints = tints) {
 
 it("matches parts by key, skips invisible ones, and keeps the SVG of those that are equal", () => {
   const [before, after] = drawTwice([dot("a"), dot("b")], [dot("b"), fadeShape(dot("c"), 0), dot("d"), dot("a", 9)]);
-  expect(after.map((part) => part.before)).toEqual([1, undefined, 0]);
+  expect(after.map((part) => part.previousIndex)).toEqual([1, undefined, 0]);
   expect(nodesOf(after)[0]).toBe(nodesOf(before)[1]);
   expect(nodesOf(after)[2]?.attributes["x"]).toBe(4);
 });
 
-it("recolours an unchanged shape when its tint has another hue", () => {
-  const frame = [dot("a")];
-  const [before, after] = drawTwice(frame, frame, new Palette(new Map([["value", 2]])));
-  expect([before, after].map((drawn) => nodesOf(drawn)[0]?.attributes["fill"])).toEqual([
-    "var(--draw-blue)",
-    "var(--draw-purple)",
-  ]);
+it.each([1, 0.5])("recolours an unchanged shape for another palette, at an opacity of %f", (opacity) => {
+  const frame = fadeTogether("group", [dot("a")], opacity);
+  const drawn = drawTwice(frame, frame, new Palette(new Map([["value", 2]])));
+  expect(drawn.map((parts) => /--draw-(\w+)/.exec(JSON.stringify(nodesOf(parts)))?.[1])).toEqual(["blue", "purple"]);
 });
 
 it("fades a group without drawing its shapes again", () => {

@@ -5,7 +5,8 @@ import type { Lab } from "../../../../src/lab-kit/lab";
 import { paxos, raft } from "../../../../src/labs/index";
 import { formatPhrase } from "../../../../src/views/presenter";
 import { diagramShapes } from "../../../../src/views/diagram/diagram";
-import { shapesIn } from "../../../../src/views/diagram/frame";
+import { flattenFrame } from "../../../../src/views/diagram/frame";
+import type { BoxShape, Shape } from "../../../../src/views/diagram/shapes";
 import { finishAnimation, play } from "../../../../src/webview/player/state/animation";
 import { seek } from "../../../../src/webview/player/state/moves";
 import { openFirstView, openTarget } from "../../../../src/webview/player/state/opening";
@@ -55,19 +56,6 @@ describe("beats", () => {
     }
   });
 
-  it("cross-fades a timer that is set again, over a dial that stands still", () => {
-    const timers = filmOf(start(raft as Lab, "first-election"), size)
-      .flatMap(({ motion }) => motion ?? [])
-      .flatMap(({ frame, duration }) => Array.from({ length: 40 }, (_, at) => frame((duration * at) / 40)))
-      .map((frame) => shapesIn(frame).filter(({ key }) => /^S1 (dial|timer)$/.test(key)));
-    const fading = timers.filter((shapes) => shapes.length > 2);
-    expect(fading.length).toBeGreaterThan(3);
-    for (const [dial, old, fresh, ...more] of fading) {
-      expect([dial?.key, dial?.opacity, more]).toEqual(["S1 dial", 0.55, []]);
-      expect(old!.opacity! + fresh!.opacity!).toBeCloseTo(1);
-    }
-  });
-
   it("steps by a wave in the story, and by one event beside the diagram", () => {
     expect(stepOn(synod(1)).cursor).toBeGreaterThan(2);
     expect(stepBack(stepOn(synod(1))).cursor).toBe(1);
@@ -83,6 +71,41 @@ describe("beats", () => {
     expect(stepOn(lapse).cursor).toBe(nextPause(state));
     expect(playBeat(play({ ...state, picture: "history" })).cursor).toBe(1);
   });
+});
+
+describe("the frames of an election", () => {
+  const beats = filmOf(start(raft as Lab, "first-election"), size, 7).flatMap(({ motion }) =>
+    motion ? [Array.from({ length: 40 }, (_, at) => flattenFrame(motion.frame((motion.duration * at) / 40)))] : [],
+  );
+  const find = (shapes: readonly Shape[], key: string) => shapes.find((shape) => shape.key === key);
+
+  it("give each shape a key of its own, so that an interrupted beat can fade from any of them", () => {
+    for (const shapes of beats.flat()) expect(new Set(shapes.map(({ key }) => key)).size).toBe(shapes.length);
+  });
+
+  it("run down a timer that does not fire", () => {
+    const shares = beats[0]!
+      .flatMap((shapes) => find(shapes, "old S1 timer") ?? [])
+      .map((one) => (one as BoxShape).share);
+    expect(new Set(shares).size).toBeGreaterThan(3);
+    expect(shares).toEqual(shares.toSorted((a, b) => b! - a!));
+  });
+
+  it("cross-fade a timer that is set again, over a dial that stands still", () => {
+    const fading = beats.flat().filter((shapes) => find(shapes, "old S1 timer") && find(shapes, "S1 timer"));
+    expect(fading.length).toBeGreaterThan(3);
+    for (const shapes of fading) {
+      const [dial, old, fresh, ...more] = shapes.filter(({ key }) => /^(old )?S1 (dial|timer)$/.test(key));
+      expect([dial?.key, dial?.opacity, more]).toEqual(["S1 dial", 0.55, []]);
+      expect(old!.opacity! + fresh!.opacity!).toBeCloseTo(1);
+    }
+  });
+});
+
+it("shows a beat's callout only once the picture has changed", () => {
+  const { motion, keyframe } = filmOf(synod(), size).find((one) => one.motion && one.keyframe.marks.length > 0)!;
+  const shown = (time: number) => motion!.frame(time).filter((part) => keyframe.marks.some((mark) => mark === part));
+  expect([shown(500), shown(motion!.duration - 1)]).toEqual([[], keyframe.marks]);
 });
 
 it("names the message that a question is about", () => {

@@ -1,6 +1,13 @@
 // Which section's note or remark has the pane while a paper is scrolled.
 import { expect, test } from "vitest";
-import { chosen, cursorAt, followPaper, type PaperPassage, shownPlace } from "../../../../src/webview/follow/paper";
+import {
+  chosen,
+  cursorAt,
+  followPages,
+  followPaper,
+  type PaperPassage,
+  shownPlace,
+} from "../../../../src/webview/follow/paper";
 
 const HEIGHT = 560;
 const PAGE_DOWN = 490;
@@ -108,4 +115,37 @@ test("a choice outlasts a nudge, but not reading on", () => {
   expect([scroll(30), scroll(-50), scroll(140)]).toEqual(["§proof", "§proof", "c"]);
   choose("proof", "d");
   expect([scroll(100), scroll(100), scroll(-300)]).toEqual(["d", "d", "c"]);
+});
+
+/** Two columns: "left" and "low" are in the first, and "right" is beside "left". */
+const columns = [
+  remark("intro", "left", 300, 100),
+  remark("intro", "low", 700, 100),
+  remark("proof", "right", 320, 200),
+];
+
+function onPages(scrollTop: number, shown: string | undefined, being = "intro", missing: readonly string[] = []) {
+  const moment = { scrollTop, now: 0 };
+  const view = { top: scrollTop, bottom: scrollTop + HEIGHT };
+  const before = cursorAt({ section: being, remark: shown }, moment);
+  const { place } = followPages(before, { ...moment, view, passages: columns, section: being, missing });
+  return place.remark ?? `§${place.section}`;
+}
+
+test("on whole pages, the first remark of the section being read takes the pane, or else the section's note", () => {
+  expect([onPages(0, undefined), onPages(0, undefined, "proof"), onPages(0, undefined, "end")]).toEqual([
+    "left",
+    "right",
+    "§end",
+  ]);
+  expect(onPages(900, "low")).toBe("§intro");
+});
+
+test("on whole pages, a remark stays until it is leaving, and longer if no other is in view", () => {
+  expect([onPages(280, "left"), onPages(280, "low"), onPages(320, "left")]).toEqual(["left", "low", "low"]);
+  expect(onPages(740, "low")).toBe("low");
+});
+
+test("on whole pages, a remark of a section that the copy lacks is shown where it is found", () => {
+  expect(onPages(0, undefined, "end", ["proof"])).toBe("right");
 });

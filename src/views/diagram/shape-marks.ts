@@ -41,7 +41,8 @@ const INKS: Readonly<Record<TextColour, (tint: Hue) => Colour>> = {
   bad: () => "red",
 };
 
-export const hueOf = ({ tint }: Pick<Shape, "tint">, tints: Palette): Hue => tintHues[tints.of(tint)?.slot ?? -1] ?? "grey";
+export const hueOf = ({ tint }: Pick<Shape, "tint">, tints: Palette): Hue =>
+  tintHues[tints.of(tint)?.slot ?? -1] ?? "grey";
 
 /** Invisible shapes are skipped before `hueOf`, so that they do not use up a tint. */
 export const isVisible = ({ opacity = 1 }: FramePart): boolean => opacity >= 0.01;

@@ -42,9 +42,10 @@ function sectionField(): HTMLElement | undefined {
   const fields = [...document.querySelectorAll<HTMLElement>(".paper-plan .read-own > textarea")];
   const selection = getSelection();
   const selected = selection?.isCollapsed === false ? selection.anchorNode : null;
+  const top = document.querySelector(".paper-plan > .split-text")?.getBoundingClientRect().top ?? 0;
   return (
     fields.find((field) => field === document.activeElement || field.closest("li")?.contains(selected)) ??
-    fields.find((field) => field.getBoundingClientRect().top >= 0) ??
+    fields.find((field) => field.getBoundingClientRect().top >= top) ??
     fields.at(-1)
   );
 }

@@ -500,6 +500,7 @@ test("the tools stay put from tab to tab", async () => {
   const positions: number[] = [];
   for (const [part, bar] of [
     ["Guide", ".page-bar"],
+    ["Paper", ".paper-plan"],
     ["Discussion", ".discussion"],
     ["Notes", ".brief"],
   ] as const) {
@@ -507,4 +508,23 @@ test("the tools stay put from tab to tab", async () => {
     positions.push((await page.locator(bar).getByRole("button", { name: "More tools" }).boundingBox())!.x);
   }
   expect(Math.max(...positions) - Math.min(...positions), positions.join()).toBeLessThan(2);
+});
+
+test("without its PDF, a paper has the same tools", async () => {
+  const { page } = await openAt(f4, "discuss", { viewport: { width: 1010, height: 700 } });
+  await openPart(page, "Paper");
+  const plan = page.locator(".paper-plan");
+  const section = plan.locator("[data-section='2']");
+  const heading = (await section.locator("h3").innerText()).replace("✓", "").trim();
+  await plan.getByRole("button", { name: "Contents: Reading plan" }).click();
+  await page.getByRole("menuitem").nth(2).click();
+  await plan.getByRole("button", { name: `Contents: ${heading}` }).waitFor();
+  expect((await section.boundingBox())!.y).toBeLessThan(100);
+  await plan.getByRole("button", { name: "Write a note" }).click();
+  await section.locator("textarea:focus").waitFor();
+  const size = () => section.evaluate((one) => parseFloat(getComputedStyle(one).fontSize));
+  const usual = await size();
+  await plan.getByRole("button", { name: "Text size" }).click();
+  await page.getByRole("menuitem", { name: "Larger text" }).click();
+  await eventually(size).toBeGreaterThan(usual);
 });

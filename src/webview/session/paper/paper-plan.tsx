@@ -10,6 +10,9 @@ import { shortAuthors } from "../../../reading/model/citation";
 import { formatMinutes, type PathReading, type ReadStep } from "../../../reading/path/path";
 import type { PaperController } from "../../pdf/paper-controller";
 import { Frame } from "../../stage/frame";
+import { announceFailure } from "../../ui/status";
+import { ContentsMenu, textSizeMenu, TextTools } from "../../ui/text-tools";
+import { composeOnStep } from "../step-note";
 import { Beside } from "../../pane/beside";
 import { OpeningScene, PathScene } from "../path-scene";
 import { renderedWithImages, type StepProps } from "../step-props";
@@ -30,6 +33,8 @@ type Props = StepProps<ReadStep> & {
   readonly paper: PaperController | undefined;
   readonly remarks: Remarks;
 };
+
+const planTitle = "Reading plan";
 
 export function PaperPlan(props: Props): JSX.Element {
   const { reading, path, host, paper, citation, remarks } = props;
@@ -62,7 +67,7 @@ export function PaperPlan(props: Props): JSX.Element {
           title: scene.headline,
           ...(names === remarks && { casts: remarks.casts }),
         }
-      : { id: `plan:${reading.id}`, title: hasNotes ? "Reading plan" : reading.name };
+      : { id: `plan:${reading.id}`, title: hasNotes ? planTitle : reading.name };
   const overview = hasNotes
     ? steps.length > 1 && <PlanChart {...reading} />
     : reading.picture && <OpeningScene {...{ path, host }} reading={reading.id} />;
@@ -73,8 +78,34 @@ export function PaperPlan(props: Props): JSX.Element {
   ) : (
     <PathScene {...{ host, scene }} path={names} isStill />
   );
+  const contents = steps.map((step, at) => ({
+    title: headingOf(step),
+    isCurrent: step === section,
+    choose: () => {
+      text.current?.querySelector(`[data-section="${at}"]`)?.scrollIntoView();
+      choose({ section: step.id });
+    },
+  }));
+  const { editor } = host;
   return (
-    <div class="paper-plan">
+    <div class="text-column paper-plan">
+      {!path.isBarePaper && (
+        <header>
+          {hasNotes && (
+            <ContentsMenu
+              here={section ? headingOf(section) : planTitle}
+              isPrivate={reading.isPrivate === true}
+              items={contents}
+            />
+          )}
+          <TextTools
+            find={editor && (() => announceFailure(editor("run", { command: "findInSession" })))}
+            size={textSizeMenu(host.resizeText)}
+            writeNote={() => composeOnStep(host.drafts, "note")}
+            more={[{ title: "Lead the meeting", choose: () => host.discuss() }]}
+          />
+        </header>
+      )}
       <div class="split-text" ref={text} onScroll={follow}>
         <p class="eyebrow" {...shading}>
           {[shortAuthors(authors), year].filter(Boolean).join(", ")}

@@ -13,7 +13,7 @@ export interface ComputedDrawing {
   readonly drawing: Drawing | undefined;
   readonly run: StudyRun;
   /** The animation to play once. It restarts when `key` changes. */
-  readonly motion?: { readonly key: string; readonly durationMs: number } | undefined;
+  readonly motion?: { readonly key: string; readonly durationMs: number; readonly isOpening: boolean } | undefined;
   /** A chart's samples, once every data point has at least one. */
   readonly samples?: CurveSamples | undefined;
 }
@@ -37,8 +37,9 @@ export function usePicture(state: StudyState): ComputedDrawing | undefined {
     [picture, data],
   );
   if (!picture) return undefined;
-  const durationMs = (previous === undefined ? picture.motion?.opening : picture.motion?.change) ?? 0;
-  return { drawing, run, motion: drawing && { key: `${scope} ${key}`, durationMs } };
+  const isOpening = previous === undefined;
+  const durationMs = (isOpening ? picture.motion?.opening : picture.motion?.change) ?? 0;
+  return { drawing, run, motion: drawing && { key: `${scope} ${key}`, durationMs, isOpening } };
 }
 
 /**

@@ -63,6 +63,8 @@ const readFor = (page: Page, seconds: number) =>
     for (let tick = 0; tick < ticks; tick++) await clock.advance(250);
   }, seconds * 4);
 
+const titleOn = (page: Page) => stageOf(page).locator(".stage-headline:not(.pending), .stage-interim").textContent();
+
 test.each([
   ["wheel", 720],
   ["keys", 1080],
@@ -97,7 +99,7 @@ Word gets around.
 That is all. ${talk.repeat(6)}
 `);
 
-test("a reader who moves on is shown the end of a chart's animation, and a control does not restart it", async () => {
+test("a chart's headline waits for its animation, which moving on ends and a control does not restart", async () => {
   const { page } = await openSession(animated, {
     viewport: { width: 1280, height: 720 },
     prepare: async (moving) => {
@@ -111,9 +113,10 @@ test("a reader who moves on is shown the end of a chart's animation, and a contr
   await readAt(page.getByRole("heading", { name: "A rumour" }), 0.2);
   await eventually(() => readFor(page, 0.25).then(() => motion.count())).toBe(1);
   await readFor(page, 1.5);
+  expect(await titleOn(page)).toBe("A rumour");
   await readAt(page.getByText("That is all."), 0);
   await readFor(page, 0.5);
-  expect([await slider.count(), await motion.count()]).toEqual([1, 0]);
+  expect([await slider.count(), await motion.count(), await titleOn(page)]).toEqual([1, 0, "Some sites never hear it"]);
   // The new result would end the animation, so look before it can arrive.
   const isMoving = await slider.evaluate(async (input: HTMLInputElement) => {
     input.stepUp();
@@ -145,7 +148,7 @@ test("the picture reads along, can be paused, and stays as the reader left it", 
     await readAt(page.getByRole("heading", { name }), share);
     await wait(seconds);
   };
-  const title = () => stage.locator(".stage-headline:not(.pending), .stage-interim").textContent();
+  const title = () => titleOn(page);
   const state = () => stage.locator(".stage-picture").getAttribute("data-step");
   await untilStaged(page, "Nothing has happened");
 

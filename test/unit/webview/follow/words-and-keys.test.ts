@@ -1,9 +1,10 @@
 // The words around a picture, and the words and keys to which the follower responds.
 import { expect, it } from "vitest";
 import { sceneOfRun } from "../../../../src/reading/model/scene";
+import type { Drawing } from "../../../../src/views/chart/drawing";
 import { isInvitation } from "../../../../src/webview/follow/invitation";
 import { isFindKey, isScrollKey, pagingDirection } from "../../../../src/webview/follow/keys";
-import { captionedState, interimTitle } from "../../../../src/webview/stage/scene-words";
+import { captionedState, interimTitle, isResultPending } from "../../../../src/webview/stage/scene-words";
 
 it("titles an unfinished picture with its section, unless its headline claims nothing", () => {
   const scenes = ["A cover", "Tea is chosen", "Who wins?"].map((each) =>
@@ -12,6 +13,25 @@ it("titles an unfinished picture with its section, unless its headline claims no
   const title = (at: number, topic?: string) => interimTitle(scenes, { scene: scenes[at]!, topic }, "Paxos");
   expect([0, 1, 2].map((at) => title(at, "A ballot"))).toEqual([undefined, "A ballot", undefined]);
   expect([title(1), title(1, "Tea is chosen")]).toEqual(["Paxos", "Paxos"]);
+});
+
+it("withholds a chart's headline from before a long animation until its result", () => {
+  const table = { columns: [], rows: [] };
+  const still: Drawing = { headline: [], description: "", table, draw: () => [] };
+  const run = { isStale: false, share: undefined, latest: undefined, draft: undefined, failed: undefined };
+  const computing = (openingMs: number, failed?: string) =>
+    isResultPending({ drawing: undefined, run: { ...run, failed } }, openingMs, false);
+  expect([computing(6000), computing(1600), computing(6000, "It failed.")]).toEqual([true, false, false]);
+  const opening = (durationMs: number, isMoving: boolean) =>
+    isResultPending({ drawing: still, run, motion: { key: "", durationMs, isOpening: true } }, durationMs, isMoving);
+  expect([opening(6000, true), opening(6000, false), opening(1600, true)]).toEqual([true, false, false]);
+  const changing = (interim?: string) =>
+    isResultPending(
+      { drawing: { ...still, interim }, run, motion: { key: "", durationMs: 4000, isOpening: false } },
+      0,
+      true,
+    );
+  expect([changing("Which will finish first?"), changing()]).toEqual([true, false]);
 });
 
 it("captions an event only once it has been drawn", () => {

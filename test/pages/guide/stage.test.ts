@@ -1,6 +1,5 @@
 // The stage beside a guide's text, in a panel of 900×600: a question, a crossed-out rule, a chart and a turn, and the
 // same rule beside the PDF and in the brief.
-import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
 import { besideText } from "../paper-parts";
 import { eventually, simulationBeside, takeControls } from "../../e2e/panels";
@@ -10,6 +9,8 @@ import { column } from "../../papers/ledger";
 import { makePdf } from "../../papers/make-pdf";
 import { wear } from "../../player/colours";
 import { openSession, sessionFrom, stating } from "../session-page";
+import { smallText } from "../simulation/pane-faults";
+import { readAt, stageOf } from "./article-parts";
 
 const filler = `${"The keepers talk it over until the lamp is lit. ".repeat(9)}\n`;
 
@@ -64,16 +65,6 @@ const pdf = makePdf([
 ]);
 const rules = [{ lab: "paxos", id: "B3", title: "Repeat a vote", statement: "", phrase: "repeats the last vote" }];
 
-/** Returns the labels that are drawn smaller than 12 px. */
-const smallLabels = (picture: Locator): Promise<readonly string[]> =>
-  picture
-    .locator("svg text")
-    .evaluateAll((labels: SVGTextElement[]) =>
-      labels
-        .filter((label) => parseFloat(getComputedStyle(label).fontSize) * (label.getScreenCTM()?.a ?? 1) < 11.9)
-        .map((label) => label.textContent),
-    );
-
 test("the stage tells the guide's story in its cast, and the paper and the brief repeat it", async () => {
   const { page } = await openSession(session, {
     ...stating({ title: "Drinks", rules }),
@@ -116,7 +107,7 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
     expect(await shown.textContent()).toContain("Rome proposes coffee");
     expect((await stage.locator(".stage-picture").boundingBox())!.height).toBeCloseTo(before!.height, -1);
     await page.locator('.rule-card[data-cause="Rome ignored Cairo."]').waitFor();
-    expect(await smallLabels(stage)).toEqual([]);
+    expect(await stage.evaluate(smallText)).toEqual([]);
     expect(await runAxe(page.mainFrame())).toEqual([]);
     await stage.getByRole("button", { name: "Replay" }).click();
     await stage.getByRole("button", { name: "Pause" }).waitFor();
@@ -143,11 +134,11 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
   await step("a chart keeps the size of its labels, and a turn keeps the cast", async () => {
     await scrollTo("Old photos");
     await stage.locator(".study:not([data-playing]) .chart-marks").waitFor();
-    expect(await smallLabels(stage)).toEqual([]);
+    expect(await stage.evaluate(smallText)).toEqual([]);
     await scrollTo("You are the network");
     await stage.locator(".player.turn svg").getByText("Cairo").first().waitFor();
     expect(await stage.innerText()).not.toMatch(/\b(Lima|tea)\b/);
-    expect(await smallLabels(stage)).toEqual([]);
+    expect(await stage.evaluate(smallText)).toEqual([]);
     const solution = page.locator(".body p", { hasText: "Hold the letter" });
     const filter = (): Promise<string> => solution.evaluate((each) => getComputedStyle(each).filter);
     expect(await filter(), "the next passage waits").toContain("blur");
@@ -162,7 +153,7 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
     await eventually(filter).toBe("none");
     await scrollTo("Choose who calls");
     await stage.getByRole("button", { name: "Ann writes" }).click();
-    expect(await smallLabels(stage), "a row of buttons leaves the picture its size").toEqual([]);
+    expect(await stage.evaluate(smallText), "a row of buttons leaves the picture its size").toEqual([]);
   });
 
   await step("the paper's own sentence plays the same pair", async () => {
@@ -217,4 +208,32 @@ Once more. ${filler}`);
   expect(await page.getByRole("link", { name: /hurried leader.*Rule off: Synchronise/ }).count()).toBe(1);
   await page.getByText("Once more.").click();
   await stage.getByText("Rule off: The caller passes on the timestamp").waitFor();
+});
+
+test("on a stage of 500×600, a picture above lanes and a chart's controls are legible", async () => {
+  const crowded = sessionFrom(`---
+id: own
+number: 1
+title: A crash
+when: soon
+readings: []
+---
+
+> [One crash blocks two servers](lab:transaction-commit/timed-crash "drag: crash A in 6..50")
+
+${filler.repeat(3)}
+> [Some sites never hear it](lab:rumours/spread)
+
+Word gets around. ${filler.repeat(3)}`);
+  const { page } = await openSession(crowded, {
+    viewport: { width: 1024, height: 644 },
+    prepare: (each) => each.emulateMedia({ reducedMotion: "reduce" }),
+  });
+  await wear(page, "Dark Modern");
+  const stage = stageOf(page);
+  await stage.locator(".handle-strips").getByText("stuck").waitFor();
+  await eventually(() => stage.evaluate(smallText)).toEqual([]);
+  await readAt(page.getByText("Word gets around."), 0.2);
+  await stage.locator(".study:has(.study-controls) .chart-marks").waitFor();
+  expect(await stage.evaluate(smallText)).toEqual([]);
 });

@@ -1,4 +1,4 @@
-// What a simulation must satisfy in a pane of any size. The function runs in the page, so it imports nothing.
+// What a simulation must satisfy in a pane of any size. The functions run in the page, so they import nothing.
 
 /** Lists clipped and covered controls, clipped words and scrollbars, and a picture with less than half of the pane. */
 export async function paneFaults(): Promise<readonly string[]> {
@@ -43,12 +43,24 @@ export async function paneFaults(): Promise<readonly string[]> {
   const { height } = all(".stage-pane, .study-headline + .study-picture")[0]?.getBoundingClientRect() ?? picture;
   if (height < innerHeight / 2) faults.push(`The picture is only ${Math.round(height)} px high`);
   if (innerWidth >= 500) for (const one of all(".is-brief")) report(one, "leaves out some of its words");
-  // Controls and narration are at least 13 px, and labels 12 px.
-  for (const one of innerWidth >= 500 ? all(":is(.lab-header, .request-row, .words, .controls) :not(svg *)") : []) {
-    const size = Number.parseFloat(getComputedStyle(one).fontSize);
-    const hasText = [...one.childNodes].some((child) => child instanceof Text && child.data.trim() !== "");
-    if (hasText && size < (one.closest("small, .run-ending, .caption-label") ? 11.99 : 12.99))
-      report(one, `is ${size} px`);
-  }
   return faults;
+}
+
+/** Lists the controls and narration that are drawn smaller than 13 px, and the labels smaller than 12 px. */
+export function smallText(root: Element = document.body): readonly string[] {
+  const bands = ".lab-header, .request-row, .words, .controls, .stage-heading, .stage-caption, .study-headline";
+  const controls = "button, label, select, summary, a, .verbs, .handle-grip";
+  const labels = "svg, small, kbd, .run-ending, .caption-label, .reason-why";
+  return [...root.querySelectorAll("*")].flatMap((one) => {
+    const hasText = [...one.childNodes].some((child) => child instanceof Text && child.data.trim() !== "");
+    if (!(hasText || one.matches("select")) || one.closest(".visually-hidden")) return [];
+    if (!one.checkVisibility({ visibilityProperty: true })) return [];
+    const { a = 1, b = 0 } = (one instanceof SVGGraphicsElement && one.getScreenCTM()) || {};
+    const size = Number.parseFloat(getComputedStyle(one).fontSize) * Math.hypot(a, b);
+    const least = one.closest(`${bands}, ${controls}`) && !one.closest(labels) ? 13 : 12;
+    // A picture is laid out in whole pixels, so its scale may fall just short of 1.
+    return size < least - 0.05
+      ? `“${one.textContent.slice(0, 40)}” (${one.closest("[class]")?.classList}) is ${size.toFixed(1)} px`
+      : [];
+  });
 }

@@ -18,7 +18,7 @@ import { takePicture } from "../../editor/picture";
 import { sampleOf, testedLabs, testedStudies } from "../../labs/selection";
 import { wear } from "../../player/colours";
 import { type BareLab, openBareLab } from "../bare-lab";
-import { paneFaults } from "./pane-faults";
+import { paneFaults, smallText } from "./pane-faults";
 
 let lab: BareLab;
 beforeAll(async () => {
@@ -44,6 +44,9 @@ const steps = (count: number): readonly string[] => Array<string>(count).fill(".
 
 const playerOf = (title: string): Locator => lab.page.locator(`.player[aria-label^=${JSON.stringify(`${title}:`)}]`);
 
+const expectLegible = async (moment: string): Promise<void> =>
+  expect.soft(await lab.page.evaluate(smallText, undefined), moment).toEqual([]);
+
 /** Returns the end of “Make it work”, if the simulation has first moves, and the win of each goal. */
 function endingsOf(one: Lab): readonly Turn[] {
   let led = startTurn(one);
@@ -65,6 +68,7 @@ describe.each([
   async function check(id: string, moment: string): Promise<void> {
     const faults = await lab.page.evaluate(paneFaults);
     expect.soft(faults.length, `${id}, ${moment}: ${faults.join("; ")}`).toBe(0);
+    if (size.width >= 500) await expectLegible(`${id}, ${moment}`);
     await takePicture(lab.page, `pane-${size.width}-${moment}-${id}`);
   }
 
@@ -145,4 +149,19 @@ describe.each([
       }
     }
   });
+});
+
+test("at 500×600, Rules, the menus and the verbs on a picture are legible", async () => {
+  const { page, call } = lab;
+  await page.setViewportSize({ width: 500, height: 600 });
+  await call("show", { lab: "paxos" });
+  await page.getByRole("button", { name: /^Node Oslo/ }).hover();
+  await page.locator(".verbs").waitFor();
+  await expectLegible("verbs");
+  for (const name of ["Runs", "Options", "Rules"]) {
+    await page.getByRole("button", { name, exact: true }).click();
+    await page.locator(".menu, .side-panel").waitFor();
+    await expectLegible(name);
+    await page.keyboard.press("Escape");
+  }
 });

@@ -26,7 +26,7 @@ export default defineStudy<Settings>({
   session: "s5",
   paper: "Bengfort et al., “Anti-Entropy Bandits for Geo-Replicated Consistency”, ICDCS 2018",
   summary:
-    "When several replicas write the same key at once, one write “stomps” the others. Which one survives under the paper's rule, Lamport's and eight others?",
+    "When replicas write the same key at once, one write “stomps” the rest. Which survives under the paper's rule, Lamport's and eight others?",
   simplifications: [
     "Each write is sent directly to all other regions and takes half of the measured round-trip time.",
     "No region writes again before all regions have received the writes.",

@@ -4,7 +4,7 @@ import { simulationBeside } from "../../e2e/panels";
 import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { openSession, sessionFrom } from "../session-page";
-import { readAt, stageOf } from "./article-parts";
+import { readAt, stageOf, untilStaged } from "./article-parts";
 
 const filler = `${"The keepers talk it over until the lamp is lit. ".repeat(30)}\n`;
 
@@ -32,7 +32,12 @@ Oslo crashes.
 
 > [Rome gives up its coffee](lab:paxos/leader-leaves#again)
 
-${filler}`);
+${filler}
+## A chart
+
+> [Tokyo learns geography](lab:bandits/one-learner)
+
+Tokyo picks its peers. ${filler}`);
 
 test("a click on a run's picture, or “Take the controls”, plays on from its state", async () => {
   const { page } = await openSession(session, { viewport: { width: 1000, height: 640 } });
@@ -76,7 +81,7 @@ test("a click on a run's picture, or “Take the controls”, plays on from its 
   });
 });
 
-test("the controls stay put from a takeover to the lesson, a run and a goal, and nothing covers the picture", async () => {
+test("the controls stay put across lessons, runs, goals and charts, and nothing covers the picture", async () => {
   const { page } = await openSession(session, { viewport: { width: 1000, height: 600 } });
   await page.emulateMedia({ reducedMotion: "reduce" });
   const pane = simulationBeside(page);
@@ -111,4 +116,24 @@ test("the controls stay put from a takeover to the lesson, a run and a goal, and
   expect(await runAxe(page)).toEqual([]);
   await page.keyboard.press("Escape");
   expect([await pane.locator(".side-panel").count(), await pane.count()]).toEqual([0, 1]);
+
+  await page.getByRole("button", { name: "Follow the text" }).click();
+  await readAt(page.getByText(/^Tokyo picks/), 0.2);
+  await untilStaged(page, "Tokyo learns geography");
+  await page.getByRole("button", { name: "Take the controls" }).click();
+  await pane.locator(".chart-marks").waitFor();
+  // The header starts with the simulation's name, so only the bottom bar is the same in both.
+  const count = await pane.locator(".controls button, .timeline").count();
+  const inChart = await centres();
+  expect(inChart.slice(-count)).toEqual(unmoved.slice(-count));
+  await pane.locator(".turn-suggestion").click();
+  await pane.getByRole("button", { name: "Undo", disabled: false }).waitFor();
+  expect(await centres()).toEqual(inChart);
+  await press("Runs");
+  await page.getByRole("menuitem").first().click();
+  await pane.locator(".study-headline + .study-picture .chart-marks").waitFor();
+  expect(await centres()).toEqual(inChart);
+  await press("Break it");
+  await press("Explore");
+  expect(await centres()).toEqual(inChart);
 });

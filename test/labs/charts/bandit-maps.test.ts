@@ -65,3 +65,8 @@ describe("the links on the map", () => {
 it("says that local calls grow only if they do", () => {
   expect(openPicture("bandits/practice", { strategy: "uniform" }).headline).toMatch(/fall from 5\s% of all calls to 4/);
 });
+
+it("gives no result while the race runs", () => {
+  const { picture, data } = openPicture("bandits/neighbours");
+  expect(picture.interim?.(data, undefined)).toMatch(/Which will finish first\?$/);
+});

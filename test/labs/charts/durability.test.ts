@@ -14,3 +14,8 @@ it.each(["copies", "coded", "haystack", "double", "xor"])("longer-lived disks ne
       expect(loss, `${lifetimes[at]} days, ${JSON.stringify(others)}`).toBeLessThanOrEqual(losses[at - 1] ?? 1);
   }
 });
+
+it.each(["racks", "faster"])("%s labels the safe curve as independent failures, with a rack for each block", (id) => {
+  const { chart, at } = durabilityStudy.findings.find((finding) => finding.id === id)!;
+  expect(chart?.name?.("rack", resolveStudySettings(durabilityStudy, at))).toMatch(/^Independent.*rack per block/);
+});

@@ -223,8 +223,16 @@ describe("the map", () => {
   });
 });
 
-it("shows no mean before its minutes have played", () => {
+it.each(["bench", "patched"])("%s shows no mean before its minutes have played", (finding) => {
   const means = (progress: number) =>
-    openPicture("learning/bench", {}, { progress }).texts.filter((text) => /^\d\.\d\d s$/.test(text));
+    openPicture(`learning/${finding}`, {}, { progress }).texts.filter((text) => /^\d\.\d\d s$/.test(text));
   expect([0.5, 1].map((progress) => means(progress).length)).toEqual([0, 1]);
+});
+
+it("names no winner while a contest plays, and does not replay one whose world is unchanged", () => {
+  const { picture, data } = openPicture("learning/patched");
+  expect([undefined, data].map((previous) => picture.interim?.(data, previous))).toEqual([
+    "Writers move to Mumbai after one minute. Watch the lag.",
+    undefined,
+  ]);
 });

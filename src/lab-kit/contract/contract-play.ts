@@ -147,7 +147,7 @@ export interface Nudge<Request = object> {
 export interface WinReport {
   /** A few words, for a callout in the picture. */
   readonly title: string;
-  /** What happened, in a sentence or two. */
+  /** What happened, in a sentence or two. A missing rule's `cause` follows, unless this quotes the rule's title. */
   readonly text: string;
   /** The ids of the marks that the callout is about. Defaults to whatever the winning step changed. */
   readonly on?: readonly string[] | undefined;

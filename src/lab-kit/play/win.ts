@@ -88,11 +88,16 @@ function summaryOf({ at, report }: Win, presenter: Presenter): string {
   return formatPhrase(presenter.violation(violation.property.id, at.run, violation.at), presenter);
 }
 
+/** Returns the rules that a win needed off, except any that its report has already blamed by name. */
+export const unnamedRules = ({ needed, report }: Win, presenter: Presenter): readonly string[] =>
+  needed.filter((id) => !report?.text.includes(`“${presenter.rule(id)}”`));
+
 /** Returns the verdict on a win: what happened and, if it needed a rule off, how that mattered. */
 export function verdictOf(win: Win, presenter: Presenter): string {
   const { at, needed, report } = win;
   const goal = challengeOf(at);
-  const rule = at.lab.rules.find(({ id }) => id === needed[0]);
+  const [unnamed] = unnamedRules(win, presenter);
+  const rule = at.lab.rules.find(({ id }) => id === unnamed);
   const cause = rule && causeOf(rule, win, presenter);
   const summary = cause?.isSelfContained && !report ? "" : summaryOf(win, presenter);
   // A fixed lesson is about the goal's own rules, so it does not explain a win that needed another one off.

@@ -257,6 +257,13 @@ it.each(["twice", "falseFailure"])("keeps the face of gRPC's customer in the win
   expect(winOf(solve(findLab("grpc")!, goal))?.told.flatMap(({ face }) => face ?? [])).toEqual([ada.face]),
 );
 
+it("says in one sentence that Ada was charged twice, and names the missing rule once", () => {
+  const state = openTurn(solve(findLab("grpc")!, "twice"));
+  const [inGuide, onPage] = [false, true].map((isPage) => outcomeOf(state, state.lab.presenter, isPage).text);
+  expect(inGuide).toBe("One payment was charged twice, because the rule “The server recognises a retry” is off.");
+  expect(onPage).toBe(`${inGuide} It took a held message.`);
+});
+
 it("describes a win in free play as the step that reached it, however far the run has gone on", () => {
   const won = solve(findLab("raft")!, "twoLeaders");
   const state = openTurn(settle({ ...won, challenge: undefined, wonAt: undefined, won: ["twoLeaders"] }));

@@ -1,5 +1,5 @@
 // In play, a late response may cross any other arrow. This finds each arrow's name a place clear of them.
-import { nameAnchor, type NamePlace } from "./payment";
+import { ABOVE_SHOP, nameAnchor, type NamePlace } from "./payment";
 
 interface Arrow {
   /** The sender's lane. */
@@ -18,6 +18,8 @@ interface NameBox {
 /** The size of a character in a pane beside the text, as shares of the time axis and of the gap between the lanes. */
 const CHARACTER = { width: 0.016, height: 0.18 };
 const HEIGHTS = [0.38, 0.52, 0.66, 0.22, 0.8];
+/** Above the arrow's end on the shop's lane, where no other arrow passes. */
+const LAST_RESORT: NamePlace = { isOnRight: false, height: ABOVE_SHOP };
 
 function boxOf({ lane, left, arrived, text }: Arrow, place: NamePlace, span: number): NameBox {
   const width = text.length * CHARACTER.width * span;
@@ -26,6 +28,7 @@ function boxOf({ lane, left, arrived, text }: Arrow, place: NamePlace, span: num
 }
 
 function crosses({ lane, left, arrived }: Arrow, { from, to, height }: NameBox): boolean {
+  if (height === ABOVE_SHOP) return false;
   const at = (shift: number): number => left + (arrived - left) * (Math.abs(height - lane) + shift * CHARACTER.height);
   return at(-0.5) < to && from < at(0.5);
 }
@@ -41,7 +44,7 @@ export function placeNames(arrows: readonly Arrow[], span: number): readonly (Na
     const places = HEIGHTS.flatMap((share) =>
       sides.map((isOnRight) => ({ isOnRight, height: Math.abs(arrow.lane - share) })),
     );
-    const found = places.find((place) => {
+    const found = [...places, LAST_RESORT].find((place) => {
       const box = boxOf(arrow, place, span);
       return (
         !arrows.some((other) => other !== arrow && crosses(other, box)) && !taken.some((other) => overlap(other, box))

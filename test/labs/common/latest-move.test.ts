@@ -6,16 +6,21 @@ import { isRepeatedPrompt, promptAt } from "../../../src/lab-kit/play/first-move
 import { withFreshCallouts } from "../../../src/lab-kit/play/fresh-callouts";
 import { moveLabel } from "../../../src/lab-kit/moves/moves";
 import { allMoves } from "../../../src/lab-kit/moves/offers";
-import { startChallenge, startTurn } from "../../../src/lab-kit/play/start";
+import { startChallenge, startTurn, takeOver } from "../../../src/lab-kit/play/start";
 import { act, advance, outlookOf, settle, type Turn } from "../../../src/lab-kit/play/turn";
+import { withCast } from "../../../src/lab-kit/story/cast";
 import { accountText } from "../../../src/lab-kit/story/describe-state";
 import { findLab } from "../../../src/labs/index";
 import { nodeIds } from "../../../src/labs/protocols/f4/state";
+import { textBounds } from "../../../src/views/diagram/shapes";
 import { turnSource } from "../../../src/webview/player/clicks";
 import { openTurn } from "../../../src/webview/player/state/opening";
+import { pause } from "../../../src/webview/player/state/playback";
 import { layOutTurn } from "../../../src/webview/player/turn/live-layout";
 import { outcomeOf } from "../../../src/webview/player/turn/outcome";
 import { voiceOf } from "../../../src/webview/player/turn/voice";
+import { shippedSeasons } from "../../unit/reading/session/shipped-sessions";
+import { drawnBoard } from "../drawn-board";
 
 const start = (id: string, from?: string): Turn => startTurn(findLab(id)!, {}, from);
 const follow = (turn: Turn): Turn => settle(act(turn, promptAt(turn)!.move!));
@@ -57,6 +62,13 @@ describe("a callout", () => {
 
   it("appears when it is the answer to the move", () => {
     expect(wordsOf(follow(follow(start("clocks"))))).toContain("An effect gets");
+  });
+
+  it("does not announce Paxos's choice in the column of a server that has not heard of it", () => {
+    let turn = act(start("paxos"), promptAt(start("paxos"))!.move!);
+    while (!promptAt(turn)?.label?.startsWith("Lose the message")) turn = advance(turn);
+    expect([turn, follow(turn)].map((one) => layoutOf(one).diagram.hasCallout)).toEqual([false, false]);
+    expect(wordsOf(follow(turn))).toContain("tea is chosen");
   });
 });
 
@@ -131,6 +143,22 @@ describe("Spanner's lesson", () => {
   });
 });
 
+describe("a takeover during Spanner's commit wait", () => {
+  const waiting = (): Turn => takeOver(start("spanner", "telephone#a1-1-chosen"));
+  const suggestionAt = (turn: Turn) =>
+    outcomeOf(pause(openTurn(turn)), turn.lab.presenter).offers.find(({ isMain }) => isMain)?.label;
+
+  it("suggests Ben's write once Ann has been told, and not before", () => {
+    expect([waiting(), settle(waiting())].map(suggestionAt)).toEqual(["Play on", "Let Ben write at B1"]);
+  });
+
+  it("draws both waits, one above the other, if Ben writes anyway", () => {
+    const texts = textsOf(play(waiting(), "Let Ben write"));
+    const [ann, ben] = ["Ann", "Ben"].map((name) => textBounds(texts.find(({ text }) => text === `${name} waits`)!));
+    expect(ben!.y - ann!.y).toBeGreaterThanOrEqual(ann!.height);
+  });
+});
+
 describe("gRPC's reply", () => {
   function sent(from?: string): Turn {
     let turn = start("grpc", from);
@@ -165,8 +193,25 @@ it("draws the counter that the lesson on clocks asks about", () => {
   expect(wordsOf(follow(start("clocks")))).toMatch(/counter 1.*counter 2.*counter 0/);
 });
 
+it("introduces the queues with the first goal on clocks that draws them", () => {
+  const turn = settle(startChallenge(findLab("clocks")!, "blocked"));
+  expect(outcomeOf(openTurn(turn), turn.lab.presenter).text).toMatch(/keeps a queue of requests.*Nobody is waiting/);
+});
+
 it("shows on Bob's screen the album that he is said to have read", () => {
   const read = play(start("cops"), "Let Alice upload", "Let Alice add it", "Let Bob read album");
   const [, value] = /Bob read “(.+)” for the album/.exec(accountText(outlookOf(read)))!;
   expect(wordsOf(read).toLowerCase()).toContain(value);
+});
+
+it("draws the consistency models with Session 2's servers, and gives Ann and Ben their faces", () => {
+  const { casts } = shippedSeasons
+    .flatMap(({ season }) => season.sessions)
+    .find(({ fileName }) => fileName.startsWith("2-part-time"))!;
+  const turn = startTurn(withCast(findLab("consistency")!, casts));
+  const faces = drawnBoard(turn, true).marks.flatMap((mark) => ("face" in mark && mark.face) || []);
+  expect([wordsOf(turn).match(/Oslo|Lima|Rome|R\d/g), faces]).toEqual([
+    ["Oslo", "Lima", "Rome"],
+    ["long hair", "short hair"],
+  ]);
 });

@@ -88,6 +88,25 @@ test("the palette hands over the pictured run, and reading on keeps it one click
   });
 });
 
+test("a picture that is taken over keeps its width, four fifths of its height, and the word “voted”", async () => {
+  // The page of a 1366×768 editor.
+  const { page } = await openSession(shipped(2), { viewport: { width: 1018, height: 671 } });
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  const measure = async (pane: Locator) => {
+    const picture = pane.locator("svg.scene");
+    await eventually(() => picture.getByText("voted", { exact: true }).count()).toBe(4);
+    return (await picture.boundingBox())!;
+  };
+  await readAt(page.getByText(/^Rome cannot tell/), 0.1);
+  await untilStaged(page, "Rome gives up its coffee");
+  await stageOf(page).getByRole("slider").press("End");
+  const before = await measure(stageOf(page));
+  await takeControls(page);
+  const after = await measure(playerIn(page));
+  expect(after.width).toBeGreaterThanOrEqual(before.width);
+  expect(after.height / before.height).toBeGreaterThan(0.8);
+});
+
 test("a pinned run stays beside the guide, until the reader follows the text", async () => {
   const { page, window, editor } = await openSession(shipped(2), { viewport });
   const run = () => window.inHost(() => window.execute("idsrg.runSimulation.paxos"));

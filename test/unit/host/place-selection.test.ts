@@ -47,7 +47,13 @@ function openTree() {
   const click = (lab: string): void =>
     selection.keep(rows.filter((each) => each.kind === "lab").find((each) => each.lab.id === lab)!);
   const clickPart = (part: string): void => void clicked.push(rows.find((each) => nodeId(each).endsWith(part))!);
-  return { selected, unfold, show, click, clickPart };
+  /** Leaves the editor with only the top rows, as it has early in a refresh. */
+  const refresh = (): void => {
+    selection.clearRows();
+    rows.splice(0, Infinity, ...rootNodes(catalogue, 0));
+    selection.addRows(undefined, [...rows]);
+  };
+  return { selected, unfold, show, click, clickPart, refresh };
 }
 
 it("does not reveal the row that was clicked, which could unfold its parents again", () => {
@@ -65,6 +71,16 @@ it("selects the folded row that hides the session in front", () => {
   unfold("library");
   show("raft");
   expect(selected).toEqual(["ready", "library", "topic:Consensus"]);
+});
+
+it("waits for an unfolded season's rows after a refresh, instead of selecting the library", () => {
+  const { selected, unfold, show, refresh } = openTree();
+  show("s3");
+  refresh();
+  show("s3", "ready");
+  unfold("summer-2021");
+  show("s3", "ready");
+  expect(selected).toEqual([nodeId({ kind: "session", entry: session("s3") }).replace(/.*\//, "")]);
 });
 
 it.each([

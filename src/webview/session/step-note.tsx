@@ -37,16 +37,15 @@ function focusOwnField(): boolean {
   return Boolean(opener ?? field);
 }
 
-/** Returns the field of the section that holds the selection, or else of the first section in view. */
+/** Returns the field of the section that holds the selection, or else of the one that is being read. */
 function sectionField(): HTMLElement | undefined {
   const fields = [...document.querySelectorAll<HTMLElement>(".paper-plan .read-own > textarea")];
   const selection = getSelection();
   const selected = selection?.isCollapsed === false ? selection.anchorNode : null;
-  const top = document.querySelector(".paper-plan > .split-text")?.getBoundingClientRect().top ?? 0;
   return (
     fields.find((field) => field === document.activeElement || field.closest("li")?.contains(selected)) ??
-    fields.find((field) => field.getBoundingClientRect().top >= top) ??
-    fields.at(-1)
+    fields.find((field) => field.closest("[data-being-read]")) ??
+    fields[0]
   );
 }
 

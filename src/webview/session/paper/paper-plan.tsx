@@ -80,6 +80,7 @@ export function PaperPlan(props: Props): JSX.Element {
   );
   const contents = steps.map((step, at) => ({
     title: headingOf(step),
+    small: reading.isPrivate ? "Private" : undefined,
     isCurrent: step === section,
     choose: () => {
       text.current?.querySelector(`[data-section="${at}"]`)?.scrollIntoView();
@@ -124,6 +125,7 @@ export function PaperPlan(props: Props): JSX.Element {
                 <li
                   key={step.id}
                   data-section={steps.indexOf(step)}
+                  data-being-read={step === section || undefined}
                   {...(step.id === citedId && { ref: cited, tabIndex: -1, "aria-current": true })}
                 >
                   <h3 {...shading}>

@@ -90,7 +90,7 @@ function summaryOf({ at, report }: Win, presenter: Presenter): string {
 
 /** Returns the rules that a win needed off, except any that its report has already blamed by name. */
 export const unnamedRules = ({ needed, report }: Win, presenter: Presenter): readonly string[] =>
-  needed.filter((id) => !report?.text.includes(`“${presenter.rule(id)}”`));
+  needed.filter((id) => !applyVocabulary(report?.text ?? "", presenter).includes(`“${presenter.rule(id)}”`));
 
 /** Returns the verdict on a win: what happened and, if it needed a rule off, how that mattered. */
 export function verdictOf(win: Win, presenter: Presenter): string {

@@ -9,7 +9,7 @@ import { priceOf } from "../../../../src/lab-kit/play/price";
 import { startChallenge, startOver, switchChallenge } from "../../../../src/lab-kit/play/start";
 import { isSmallCount, settingsOnOffer } from "../../../../src/lab-kit/play/turn-settings";
 import { act, advance, isAtRest, outlookOf, rewind, settle, type Turn } from "../../../../src/lab-kit/play/turn";
-import { verdictOf, winOf } from "../../../../src/lab-kit/play/win";
+import { verdictOf, unnamedRules, winOf } from "../../../../src/lab-kit/play/win";
 import { findLab } from "../../../../src/labs/index";
 import { movesFor } from "../../../../src/webview/player/clicks";
 import { openTurn } from "../../../../src/webview/player/state/opening";
@@ -262,6 +262,13 @@ it("says in one sentence that Ada was charged twice, and names the missing rule 
   const [inGuide, onPage] = [false, true].map((isPage) => outcomeOf(state, state.lab.presenter, isPage).text);
   expect(inGuide).toBe("One payment was charged twice, because the rule “The server recognises a retry” is off.");
   expect(onPage).toBe(`${inGuide} It took a held message.`);
+});
+
+it("names the missing rule once when a guide's cast has renamed a word of its title", () => {
+  const turn = solve(findLab("grpc")!, "twice");
+  const { presenter } = turn.lab;
+  const prose = (text: string): string => text.replaceAll("server", "bank");
+  expect(unnamedRules(winOf(turn)!, { ...presenter, prose, rule: (id) => prose(presenter.rule(id)) })).toEqual([]);
 });
 
 it("describes a win in free play as the step that reached it, however far the run has gone on", () => {

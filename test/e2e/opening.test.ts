@@ -9,7 +9,8 @@ import { eventually, openSidebar, row, simulationBeside, standing, unfold } from
 import { currentPart } from "./path-bar";
 
 const session = useSession({
-  settings: { ...UNATTENDED, "security.workspace.trust.banner": "never" },
+  // Start here greets only an empty editor, so it would race with the editor's own welcome page.
+  settings: { ...UNATTENDED, "workbench.startupEditor": "none", "security.workspace.trust.banner": "never" },
   viewport: { width: 1366, height: 768 },
   files: {},
 });

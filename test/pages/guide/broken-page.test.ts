@@ -17,7 +17,9 @@ test("an uncaught error reaches the log with its stack, and the page says so and
   const notice = page.getByRole("alert").filter({ hasText: "Something went wrong" });
   await notice.waitFor();
   await eventually(async () => logged.join("\n")).toMatch(/Uncaught in the page: Error: No layout\n\s+at /);
-  await notice.getByRole("button", { name: "Reload" }).dispatchEvent("click");
+  // A locator's own action is retried for ever if the reload swallows its answer.
+  await notice.getByRole("button", { name: "Reload" }).focus();
+  await page.keyboard.press("Enter");
   await notice.waitFor({ state: "detached" });
   await page.locator("body:not(:has(#first-paint)) .session-notes").waitFor({ state: "attached" });
   expect(await page.evaluate(() => document.body.getBoundingClientRect().width)).toBeGreaterThan(0);

@@ -8,7 +8,7 @@ import { runAxe } from "../../editor/axe";
 import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
 import { storySource } from "../../unit/reading/scenes/scene-sources";
-import { openSession, sessionFrom } from "../session-page";
+import { openSession, sessionFrom, shipped } from "../session-page";
 import { readAt } from "./article-parts";
 
 type Visit = Awaited<ReturnType<typeof openSession>>;
@@ -27,6 +27,23 @@ test("a card explains a term, a citation or a run", async () => {
   await step("a glossary term shows its modern equivalent", () => checkGlossary(visit.page));
   await step("a focused citation shows its card, and Escape dismisses it", () => checkCitation(visit.page));
   await step("a link in a fold previews its run, and opens the simulator", () => checkRunCard(visit));
+});
+
+test("the text keeps its place when the pane moves below it, and back", async () => {
+  const { page } = await openSession(shipped(5), { viewport: { width: 920, height: 620 } });
+  const paragraph = page.locator(".body p", { hasText: "No amount of learning" });
+  const afterFrames = () =>
+    paragraph.evaluate(async (one) => {
+      for (let frame = 0; frame < 5; frame++) await new Promise(requestAnimationFrame);
+      return one.getBoundingClientRect().top;
+    });
+  await page.mouse.wheel(0, 1);
+  await readAt(paragraph, 0.07);
+  const top = await afterFrames();
+  for (const width of [540, 920, 1400, 700]) {
+    await page.setViewportSize({ width, height: 620 });
+    expect.soft(Math.abs((await afterFrames()) - top), `at ${width} px`).toBeLessThan(30);
+  }
 });
 
 test("side notes fit at any width", async () => {

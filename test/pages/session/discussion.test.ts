@@ -533,6 +533,13 @@ test("without its PDF, a paper has the same tools", async () => {
   const heights = await page.getByRole("menuitem").evaluateAll((all) => all.map((one) => one.clientHeight));
   expect(heights[6], "the tick needs no line of its own").toBe(heights[0]);
   await page.keyboard.press("Escape");
+  for (const part of ["Guide", "Discussion"] as const) {
+    await openPart(page, part);
+    await openPart(page, "Paper");
+    await plan.getByRole("button", { name: `Contents: ${heading}` }).waitFor({ timeout: 5000 });
+    await plan.locator("[data-remark]").first().waitFor({ state: "attached" });
+    await eventually(async () => Math.abs((await section.boundingBox())!.y - top)).toBeLessThan(20);
+  }
   await plan.getByRole("button", { name: "Write a note" }).click();
   await section.locator("textarea:focus").waitFor();
   // The last section cannot scroll to the top, so the fields of earlier ones are in view too.

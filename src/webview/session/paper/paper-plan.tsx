@@ -20,7 +20,7 @@ import { Alternatives } from "./alternatives";
 import { GetPaper } from "./get-paper";
 import { NoteList } from "./note-list";
 import { SectionNotes } from "./section-notes";
-import type { Remarks } from "../../../reading/remarks/remark";
+import { noRemarks, type Remarks } from "../../../reading/remarks/remark";
 import { ListedRemark } from "./listed-remark";
 import { hasPicture, RemarkPicture } from "./remark-view";
 import { useSectionScene } from "./section-scene";
@@ -43,9 +43,18 @@ export function PaperPlan(props: Props): JSX.Element {
   const ownCitation = citation?.reading === reading.id ? citation : undefined;
   const citedRemark = remarks.remarks.find(({ id }) => id === ownCitation?.remark);
   const citedId = citedRemark ? undefined : ownCitation?.step;
-  const { place, text, follow, choose } = useListCursor(steps.map(({ id }) => id));
+  const { place, text, follow, choose, goTo } = useListCursor(
+    steps.map(({ id }) => id),
+    (now, offset) => host.planPositions.set(reading.id, { place: now, offset, citation: ownCitation }),
+  );
+  const left = useRef(host.planPositions.get(reading.id)).current;
+  const isReturning = left !== undefined && (!ownCitation || ownCitation === left.citation);
+  // The frame scrolls to the top of each new step after these effects, and the remarks arrive later still.
   useLayoutEffect(() => {
-    // The frame scrolls to the top of each new step after this.
+    if (isReturning) queueMicrotask(() => goTo(left.place, left.offset));
+  }, [remarks === noRemarks]);
+  useLayoutEffect(() => {
+    if (isReturning) return;
     queueMicrotask(() => {
       cited.current?.scrollIntoView({ block: citedRemark ? "center" : "start" });
       cited.current?.focus({ preventScroll: true });

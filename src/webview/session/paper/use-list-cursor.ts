@@ -18,18 +18,26 @@ interface ListCursor {
   readonly text: RefObject<HTMLDivElement | null>;
   readonly follow: () => void;
   readonly choose: (place: PaperPlace) => void;
+  /** Chooses a place, and scrolls until its section starts `offset` pixels below the top. */
+  readonly goTo: (place: PaperPlace, offset: number) => void;
 }
 
 const opening: PaperPlace = { section: "" };
 
-export function useListCursor(sections: readonly string[]): ListCursor {
+export function useListCursor(sections: readonly string[], onMove: ListCursor["goTo"]): ListCursor {
   const text = useRef<HTMLDivElement>(null);
   const cursor = useRef(cursorAt(opening, { scrollTop: 0, now: -Infinity }));
   const [place, setPlace] = useState(opening);
   const moment = () => ({ scrollTop: text.current?.scrollTop ?? 0, now: performance.now() });
+  const offsetOf = ({ section }: PaperPlace): number => {
+    if (!text.current) return 0;
+    const item = text.current.querySelector(`[data-section="${sections.indexOf(section)}"]`);
+    return item ? item.getBoundingClientRect().top - text.current.getBoundingClientRect().top : -text.current.scrollTop;
+  };
   const moveTo = (next: PaperCursor): void => {
     cursor.current = next;
     const now = shownPlace(next);
+    onMove(now, offsetOf(now));
     setPlace((before) => (before.section === now.section && before.remark === now.remark ? before : now));
   };
   const follow = (): void => {
@@ -47,5 +55,10 @@ export function useListCursor(sections: readonly string[]): ListCursor {
       followPaper(cursor.current, { view, passages: [{ ...opening, top, bottom: top }, ...passages], ...moment() }),
     );
   };
-  return { place, text, follow, choose: (next) => moveTo(chosen(cursor.current, next, moment())) };
+  const choose = (next: PaperPlace): void => moveTo(chosen(cursor.current, next, moment()));
+  const goTo = (next: PaperPlace, offset: number): void => {
+    text.current?.scrollBy(0, offsetOf(next) - offset);
+    choose(next);
+  };
+  return { place, text, follow, choose, goTo };
 }

@@ -37,7 +37,7 @@ readings:
   const pane = new Pane({ kind: "following" }, { hasLab: () => false, lastRunOf: () => undefined, casts: () => ({}) });
   const props = {
     path,
-    host: { pane },
+    host: { pane, planPositions: new Map() },
     progress: { done: [] },
     reading: path.readings[0],
     remarks: noRemarks,

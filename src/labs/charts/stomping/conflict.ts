@@ -2,8 +2,8 @@
 import { type Choose, cloudRegions, roundTripsMs } from "../chart-kit";
 
 export const conflictRules = {
-  precedence: "Most changes, then the highest ID",
-  rotating: "Most changes, then rotating IDs",
+  precedence: "Most changes, then ID",
+  rotating: "Most changes, rotating IDs",
   hashed: "Most changes, then a hash",
   id: "Highest ID",
   busier: "Replica with the most changes overall",
@@ -17,7 +17,7 @@ export type ConflictRule = keyof typeof conflictRules;
 
 /** How replica numbers are assigned. In the authors' configuration, Mumbai has the smallest and Oregon the largest. */
 export const replicaNumberings = {
-  authors: "As in the authors' configuration",
+  authors: "As the authors did",
   reversed: "Reversed",
   keys: "At random for each key",
 } as const;

@@ -50,7 +50,18 @@ it.each([
   ["Users then click on an ad.", false],
   ["Ann waits and clicks again.", false],
   ["Move the data instead.", false],
-])("“%s” invites a touch: %s", (text, expected) => expect(isInvitation(text)).toBe(expected));
+])("“%s” invites a touch: %s", (text, expected) => expect(isInvitation(text, [])).toBe(expected));
+
+it.each([
+  ["Reverse the IDs,", true],
+  ["Type your own words into the blocklist:", true],
+  ["Now lose the whole building.", true],
+  ["Which write loses?", false],
+  ["Additions win.", false],
+  ["Choose.", false],
+])("“%s” in bold invites a touch: %s", (bold, expected) => {
+  expect([isInvitation(`${bold} See.`, [bold]), isInvitation(`${bold} See.`, [])]).toEqual([expected, false]);
+});
 
 const key = (name: string) => ({
   key: name.split("+").at(-1)!,

@@ -108,6 +108,8 @@ test("the stage tells the guide's story in its cast, and the paper and the brief
     expect((await stage.locator(".stage-picture").boundingBox())!.height).toBeCloseTo(before!.height, -1);
     await page.locator('.rule-card[data-cause="Rome ignored Cairo."]').waitFor();
     expect(await stage.evaluate(smallText)).toEqual([]);
+    // The headline has less contrast while it fades in.
+    await eventually(() => headline.evaluate((one) => one.getAnimations().length)).toBe(0);
     expect(await runAxe(page.mainFrame())).toEqual([]);
     await stage.getByRole("button", { name: "Replay" }).click();
     await stage.getByRole("button", { name: "Pause" }).waitFor();

@@ -27,6 +27,10 @@ const onward: PaneRun = { ...again, from: later };
 const ruleOff: PaneRun = { ...again, target: { ...target, off: ["adopt"] } };
 const raft: PaneRun = { id: 3, target: { lab: "raft" }, from: later };
 const nowhere: PaneRun = { ...raft, from: undefined };
+const moved: PaneRun = { ...mine, target: { ...target, turn } };
+const untouched: PaneRun = { id: 4, target: { ...target, turn }, from: here };
+const challenge: PaneRun = { ...untouched, id: 5, isChallenge: true };
+const keptAt = (time: number): PaneRun => ({ ...mine, saved: { ...saved, keptAt: time } });
 
 const following = (kept?: PaneRun): PaneState => ({ kind: "following", kept });
 const trying = (run: PaneRun, at = "here"): PaneState => ({ kind: "trying", run, at });
@@ -67,13 +71,50 @@ test.each<[string, PaneState, PaneEvent, PaneState]>([
     { kind: "played", id: 2, change: { saved } },
     following({ ...again, saved }),
   ],
-  ["a replaced run does not", pinned(raft), { kind: "played", id: 1, change: { saved } }, pinned(raft)],
+  [
+    "a run that has left its picture for the lesson yields",
+    following({ ...mine, target: { ...target, turn: { from: 9, moves: [] } } }),
+    taken(again),
+    trying(again),
+  ],
+  ["one that is still at its picture resumes", following(moved), taken(again), trying(moved)],
+  [
+    "so does an untouched run of the same moment",
+    following(untouched),
+    taken({ ...untouched, id: 9 }),
+    trying(untouched),
+  ],
+  ["unless the picture has become a challenge", following(untouched), taken(challenge), trying(challenge)],
+  [
+    "restoring prefers the later copy",
+    following(keptAt(10)),
+    { kind: "restored", run: keptAt(20) },
+    pinned(keptAt(20)),
+  ],
+  [
+    "and its own, if they are as old",
+    following(keptAt(10)),
+    { kind: "restored", run: { ...keptAt(10), title: "Copy" } },
+    pinned(keptAt(10)),
+  ],
+  [
+    "restoring replaces a kept run that is another",
+    following(keptAt(10)),
+    { kind: "restored", run: raft },
+    pinned(raft),
+  ],
+  ["without a run, there is nothing to pin", following(), { kind: "pinned" }, following()],
+  ["pinning a wide run leaves it wide", pinned(mine, true), { kind: "pinned" }, pinned(mine, true)],
+  ["so does a link", pinned(mine, true), { kind: "linked", run: raft }, pinned(raft, true)],
+  ["the text's picture cannot be widened", following(mine), { kind: "resized", isWide: true }, following(mine)],
+  ["a replaced run does not save itself", pinned(raft), { kind: "played", id: 1, change: { saved } }, pinned(raft)],
 ])("%s", (_, before, event, after) => expect(update(before, event)).toEqual(after));
 
 test("a passage offers its picture only while a run from another picture hides it", () => {
   expect([offerLabel(pinned(mine), later), offerLabel(pinned(mine), here), offerLabel(following(mine), later)]).toEqual(
     ["Show “Two loops”", undefined, undefined],
   );
+  expect(offerLabel(pinned(mine), { id: "untitled" })).toBeUndefined();
 });
 
 const tab = { version: 1, session: "file:///2.md" };
@@ -113,4 +154,15 @@ test("a run with moves is stored once, and only the latest are retained", () => 
   for (let id = 2; id <= 25; id++) progress = withStoredRun(progress, { ...mine, id }, { ...played, seed: id });
   expect(storedRuns(progress).map((run) => run.target.seed)).toEqual(Array.from({ length: 20 }, (_, at) => 25 - at));
   expect(progress.runs).toMatchObject(start.runs);
+});
+
+test("a stored run is named after where it began, and keeps that name as it goes on", () => {
+  const played = { ...target, turn };
+  const first = withStoredRun(pathNotStarted, onward, played);
+  const second = withStoredRun(first, nowhere, { ...played, lab: "raft" });
+  const runs = storedRuns(withStoredRun(second, { ...onward, title: "Paxos" }, { ...played, seed: 2 }));
+  expect(runs.map(({ title, target }) => [title, target.seed])).toEqual([
+    ["raft", undefined],
+    ["paxos, from “Two loops”", 2],
+  ]);
 });

@@ -32,6 +32,12 @@ describe("player shortcuts", () => {
     ]);
   });
 
+  it("takes a checkbox's keys, and Space from a control that has the focus only because it was clicked", () =>
+    expect([press("n", { tag: "INPUT", type: "checkbox" }), press(" ", { tag: "BUTTON", wasClicked: true })]).toEqual([
+      "next moment",
+      "toggle",
+    ]));
+
   it("ignores keys pressed in a slider, text field, dropdown or menu", () => {
     expect(press("ArrowRight", { tag: "INPUT", type: "range" })).toBeUndefined();
     expect(press("n", { tag: "INPUT", type: "number" })).toBeUndefined();

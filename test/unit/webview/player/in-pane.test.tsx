@@ -74,6 +74,45 @@ describe("the pane", () => {
     expect([takesFocus, runOf(pane.store.state)?.id]).toEqual([[false, true, false, true], saved.runId]);
   });
 
+  test("naming the pictured simulation leaves a run of it on screen", () => {
+    const pane = paneAtPicture();
+    pane.openLink({ lab: "paxos", step: 1 });
+    pane.open({ lab: "paxos" });
+    expect(pane.store.state).toMatchObject({ kind: "pinned", run: { target: { step: 1 } } });
+  });
+
+  test.each<[string, (pane: Pane) => void, boolean, string]>([
+    ["a picture", () => {}, false, "Take the controls, Hide the pane, divider"],
+    ["a lowered picture", () => {}, true, "title, Take the controls, Show the pane, divider"],
+    [
+      "a picture with controls of its own",
+      (pane) => pane.offer({ ...pane.handover.state!, isInteractive: true }),
+      false,
+      "Hide the pane, divider",
+    ],
+    [
+      "a wide run",
+      (pane) => [pane.touch(pictured), pane.store.dispatch({ kind: "resized", isWide: true })],
+      true,
+      "Follow the text, Show the pane",
+    ],
+    [
+      "a kept run past its passage",
+      (pane) => [pane.touch(pictured), pane.leave("here")],
+      false,
+      "Your run, Take the controls, Hide the pane",
+    ],
+    ["nothing", (pane) => pane.leave("here"), false, ""],
+  ])("has the right parts for %s", (_, prepare, startsLowered, parts) => {
+    const pane = paneAtPicture();
+    prepare(pane);
+    const { html, names } = screenOf(
+      <PaneView {...{ pane, startsLowered }} renderRun={() => null} reading={undefined} embed={undefined} />,
+    );
+    const has = (mark: string, part: string) => (html.includes(mark) ? [part] : []);
+    expect([...has("pane-title", "title"), ...names(), ...has('role="separator"', "divider")].join(", ")).toBe(parts);
+  });
+
   test("its bar and options switch between the text and the run", () => {
     const pane = paneAtPicture();
     const renderRun = () => (

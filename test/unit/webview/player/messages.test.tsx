@@ -11,6 +11,7 @@ import { AccountList, AccountTail } from "../../../../src/webview/player/account
 import { AnswerButtons, QuestionsToggle } from "../../../../src/webview/player/asking/ask-panel";
 import { answeredQuestionAt, questionAt, submitAnswer } from "../../../../src/webview/player/asking/asking";
 import { CompareBar } from "../../../../src/webview/player/compare/compare-bar";
+import { comparedRunOf, comparedRunState, swapComparedRuns } from "../../../../src/webview/player/compare/comparing";
 import { Notices } from "../../../../src/webview/player/notices";
 import { livenessSearchId } from "../../../../src/webview/player/search/liveness";
 import { SearchControl } from "../../../../src/webview/player/search/search-control";
@@ -23,13 +24,14 @@ import {
   recordingOf,
   type StateProps,
   storyIn,
+  withStory,
 } from "../../../../src/webview/player/state/player-state";
 import { comparisonOf } from "../../../../src/webview/player/state/selectors";
 import { describePosition, headlineOf } from "../../../../src/webview/player/story/headline";
 import { turnFromPicture } from "../../../../src/webview/player/turn/entering";
 import { GoalList } from "../../../../src/webview/player/turn/goal-list";
 import { screenOf } from "./screen";
-import { asFound, at, calm, failing, opened, playing, quiz } from "./stories";
+import { asFound, at, calm, cluttered, failing, opened, playing, quiz } from "./stories";
 
 const { presenter } = paxos;
 const asked = seek(quiz, Infinity);
@@ -68,6 +70,24 @@ describe("the caption", () => {
   ])("%s", (_, state, ...expected) => {
     const { kind, label } = headlineOf(state, presenter);
     expect([kind, label]).toEqual(expected);
+  });
+
+  test("introduces the right answer only after a wrong one", () => {
+    const headlines = [correct, correct === 0 ? 1 : 0].map((choice) =>
+      formatPhrase(headlineOf(answered(choice), presenter).phrase, presenter),
+    );
+    expect(headlines[1]).toBe(`The answer: ${headlines[0]}`);
+  });
+
+  test("labels a found run's failure with the checker's words", () => {
+    const labels = [undefined, "Two nodes."].map(
+      (aside) =>
+        headlineOf(
+          withStory(at(asFound(failing), 9), { found: { text: "Found.", aside, isDeadEnd: false } }),
+          presenter,
+        ).label,
+    );
+    expect(labels).toEqual(["Found.", "Found. Two nodes."]);
   });
 
   test("shortens the opening while playing, and where it could give an answer away", () => {
@@ -167,6 +187,28 @@ test("a run's times are unrealistic from the first visible step that passes a ru
     return hasOverdueTimer({ ...start, length, recordings: new Map([[0, late]]) });
   };
   expect([isOverdue(due, 1), isOverdue(due + 1, 1), isOverdue(due + 1, 0)]).toEqual([false, true, false]);
+});
+
+test("a comparison shows no more of the other run than a question about their common steps allows", () => {
+  const other = run.fork(9);
+  other.append({ action: { type: "crash", node: "Lima" }, at: run.steps[9]!.at });
+  const lengths = [8, 9, 10, 13].map(
+    (length) => comparedRunState({ ...quiz, length }, { recording: other, title: "" }).length,
+  );
+  expect(lengths).toEqual([8, 9, 10, 10]);
+});
+
+test("swapping a comparison pauses the other run without its selection, and keeps this one to compare", () => {
+  const other = cluttered(at(calm, 2));
+  const swapped = swapComparedRuns({ ...at(quiz, 0), compared: { kind: "before", run: other } });
+  expect([swapped.scenario, swapped.playback.kind, swapped.selected, swapped.replaced?.compared]).toEqual([
+    calm.scenario,
+    "paused",
+    undefined,
+    undefined,
+  ]);
+  expect(comparedRunOf(swapped)?.recording).toBe(run);
+  expect(swapComparedRuns(quiz)).toBe(quiz);
 });
 
 describe("the bar of a comparison", () => {

@@ -22,7 +22,7 @@ import {
   yourTurn,
 } from "../../../../src/webview/player/turn/entering";
 import { LiveClock } from "../../../../src/webview/player/turn/live-frames";
-import type { Outcome } from "../../../../src/webview/player/turn/outcome";
+import { hasMadeItFail, type Outcome, outcomeOf } from "../../../../src/webview/player/turn/outcome";
 import { dwellOf, isIdling, latestNews } from "../../../../src/webview/player/turn/pace";
 import { endsLesson, nextGoal, withNewWins } from "../../../../src/webview/player/turn/records";
 import { opensPaused, type TurnEvent, update } from "../../../../src/webview/player/turn/state";
@@ -431,6 +431,103 @@ describe("the card", () => {
 
   test("has no line of gestures where there are none", () =>
     expect(voice(stateOf(begun), {}, false).isOpening).toBe(false));
+});
+
+describe("what the card offers", () => {
+  /** Marks the main button with a star. */
+  function cardOf(state: TurnState, isPage = true): string {
+    const { title, text, remark, offers } = outcomeOf(state, { ...presenter, rule: (id) => id }, isPage);
+    const buttons = offers.map(({ event, isMain }) => event.kind + (isMain ? "*" : ""));
+    return [title, text, remark, buttons.join(", ")].filter(Boolean).join(" | ").replace(statement, "…");
+  }
+  const { statement } = paxos.rules.find(({ id }) => id === "B3")!;
+  const goal = (turn: Turn, terms: Partial<LabChallenge> = {}, changes: Partial<Turn> = {}, kind?: Playback["kind"]) =>
+    stateOf(withGoal(turn, { hint: "Do this.", ...terms }, changes), kind);
+  const hinted = (state: TurnState) => update(state, { kind: "hint" });
+  const status = () => "Half way.";
+  const allowed = () => "That is fine.";
+
+  test.each<[string, TurnState, string]>([
+    ["under a running goal", goal(begun, { status }), "Goal | hint"],
+    ["at a takeover that is paused", goal(begun, { status }, {}, "paused"), "Goal | Half way. | toggle, hint"],
+    ["when the reader takes every step", goal(begun, { manual: true }, {}, "held"), "Goal | hint"],
+    [
+      "when the goal has stopped the clock",
+      goal(begun, pausesFrom(0), {}, "paused"),
+      "Goal | Time has stopped, so that you can step in. | toggle, hint",
+    ],
+    ["when the reader has stopped it", goal(begun, pausesFrom(0), {}, "held"), "Goal | toggle, hint"],
+    ["after a crash", goal(moved), "Goal | move, hint"],
+    [
+      "when the run is over",
+      goal(done, { status }),
+      "Goal | Half way. | Not this time: the run is over. | start over, hint",
+    ],
+    ["at a route's hint", goal(begun, hintAfter(1), {}, "paused"), "Your move | Do this. | hint"],
+    ["for a hint", hinted(goal(begun)), "Goal | Do this. | show me, hint"],
+    [
+      "for a hint after a move",
+      hinted(goal(moved, { advice: () => "Wait." })),
+      "Goal | Wait. From the start: Do this. | start over, show me, hint",
+    ],
+    [
+      "for a hint that the checker solves",
+      hinted(goal(moved, { property: "passed" })),
+      "Goal | Do this. | solve, hint",
+    ],
+    ["for a hint on a route", hinted(goal(begun, hintAfter(1))), "Goal | move*, show me, hint"],
+    [
+      "for a hint that is not yet due",
+      hinted(goal(begun, hintAfter(4, done))),
+      "Goal | Let it run for now. | show me, hint",
+    ],
+    ["during “Show me”", goal(moved, {}, { showing: "goal" }), "One way to do it | stop showing"],
+    ["during a replay", goal(moved, {}, replayTo(3)), "Replaying your moves"],
+    ["during a replay with a rule back on", goal(moved, {}, replayTo(3, "B3")), "Replaying your moves | With “B3” on."],
+    [
+      "after that replay",
+      goal(moved, {}, replayTo(2, "B3")),
+      "“B3” prevents it | With the rule on, your moves no longer reach the goal. … | challenge*, start over",
+    ],
+    ["before a rule foils the attempt", goal(moved, {}, blockedAt(3)), "Goal | move, hint"],
+    [
+      "once it has",
+      goal(moved, {}, blockedAt(2)),
+      "One rule stopped you: “B3” | … Without it, the same moves win. | replay*, start over",
+    ],
+    ["for an apparent win", goal(moved, { allowed }), "Close, but that is allowed | That is fine. | start over*"],
+    ["in a paused takeover", stateOf(begun, "paused"), "Your move | lesson, toggle*"],
+    ["at the end of a takeover", stateOf(done), "Your move | lesson*"],
+  ])("%s", (_, state, card) => expect(cardOf(state)).toBe(card));
+
+  test.each<[string, Partial<LabChallenge>, Partial<Turn>, boolean, RegExp]>([
+    ["leads to the next goal", {}, {}, true, /^Done: Goal .* challenge\*$/],
+    ["leads nowhere within a text", {}, {}, false, /^Done: Goal .* start over$/],
+    ["that was shown is left to repeat", {}, { wasShown: true }, true, /^Shown: Goal .*\| start over\*$/],
+    ["on a route offers nothing", hintAfter(1), {}, true, /^You made it fail \|[^|]*$/],
+  ])("a win %s", (_, terms, changes, isPage, card) => {
+    const turn = act(withGoal(begun, { ...terms, reached: ({ cursor }) => cursor > 1 }, changes), crash);
+    expect(cardOf(stateOf(turn), isPage)).toMatch(card);
+  });
+
+  test("within a text, has neither a Play button nor the lesson", () =>
+    expect([goal(begun, {}, {}, "paused"), stateOf(done)].map((state) => cardOf(state, false))).toEqual([
+      "Goal | hint",
+      "Your move",
+    ]));
+
+  test("the reader has made a protocol fail only by winning on a route, or without a guarding rule", () => {
+    const without = { setup: { ...moved.setup, off: ["B3"] }, wonAt: 2 };
+    const guards = ["B3"];
+    const turns = [
+      withGoal(moved, hintAfter(1), { wonAt: 2 }),
+      withGoal(moved, { guards }, without),
+      withGoal(moved, hintAfter(1)),
+      withGoal(moved, { guards }, { wonAt: 2 }),
+      withGoal(moved, {}, without),
+    ];
+    expect(turns.map(hasMadeItFail)).toEqual([true, true, false, false, false]);
+  });
 });
 
 describe("what a click does", () => {

@@ -43,3 +43,35 @@ it("starts the clock for a meeting that an earlier release saved without one", (
   const saved = parseSavedState({ version: 1, session: "s", discussion: { point: "quorums" } });
   expect(initialState(content, saved, 20).meetingStartedAt).toBe(20);
 });
+
+it("forgets what a meeting has shown once it closes, but not its order or its questions from the floor", () => {
+  const arrangement = { order: ["b", "a"], dropped: [], added: [] };
+  const during: readonly PageEvent[] = [
+    meeting(1),
+    { kind: "arranged", arrangement },
+    ...["why", "how"].map((key): PageEvent => ({ kind: "askedFromFloor", key, at: "a" })),
+    { kind: "proceeded", change: { shown: ["a"] } },
+    { kind: "proceeded", change: { isMinuted: true } },
+    { kind: "clockRestarted", now: 7 },
+  ];
+  const kept = { arrangement, askedAt: { why: "a", how: "a" }, meetingStartedAt: 7 };
+  const reloaded = initialState(content, parseSavedState(toSavedState(after(...during))), 20);
+  expect(reloaded).toMatchObject({ ...kept, proceedings: { shown: ["a"], isMinuted: true } });
+  expect(after(...during, closed)).toMatchObject({ ...kept, proceedings: { shown: [], isMinuted: false } });
+});
+
+it("restores the guide's place, its history and focus mode after a reload, and starts no meeting", () => {
+  const [from, place] = [1, 8].map((block) => ({ block, offset: 4 }));
+  const state = after(
+    { kind: "jumped", from: from!, fromOtherPanel: true },
+    { kind: "scrolled", place: place! },
+    { kind: "focusModeToggled" },
+  );
+  expect(initialState(content, parseSavedState(toSavedState(state)), 20)).toMatchObject({
+    place,
+    history: { back: [{ ...from, fromOtherPanel: true }], forward: [] },
+    isFocusMode: true,
+    screen: { kind: "guide" },
+    meetingStartedAt: undefined,
+  });
+});

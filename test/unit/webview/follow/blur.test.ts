@@ -96,3 +96,14 @@ it.each([
   solutions.locate(passages);
   expect([blurred(blocks), solutions.hides(blocks[2]!)]).toEqual(["", false]);
 });
+
+it("reveals a turn's solution to a reader who selects it or pages into it", () => {
+  const blocks = blocksOf("p p h2 p");
+  const turn: Partial<Scene> = { cue: { kind: "turn", lab: "paxos", challenge: "" } };
+  const text = new GuideText(() => pathNotStarted);
+  text.solutions.locate(blocks.map((block, at) => passageFrom(block, `${at}`, at % 2 === 0 ? turn : {})));
+  text.unveilAt(blocks[1]);
+  expect(blurred(blocks)).toBe("3");
+  text.unveilAfter("2");
+  expect(blurred(blocks)).toBe("");
+});

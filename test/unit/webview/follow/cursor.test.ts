@@ -13,7 +13,8 @@ import {
   scroll,
 } from "../../../../src/webview/follow/cursor";
 import type { Passage } from "../../../../src/webview/follow/layout";
-import { at, layoutOf, view } from "./followed-text";
+import { readAlong } from "../../../../src/webview/follow/read-along";
+import { at, layoutOf, type Shape, view } from "./followed-text";
 
 const usual = { ms: 250, speed: 0, isBehind: false };
 
@@ -125,4 +126,31 @@ describe("scrolling within a passage", () => {
     const skipped = ticks(spread, resume(newCursor(above), above, view));
     expect([5, 6].map((tick) => scroll(skipped[tick]!, spread, view, -500).reached)).toEqual([-1, 1]);
   });
+});
+
+const seen = { reached: 0, endMs: 5000, stepMs: 600 };
+const reader = { speed: 0, continues: true };
+
+it.each<readonly [string, number, Shape, Shape, boolean]>([
+  ["its passage spans the reading line", 0, { height: 381 }, {}, false],
+  ["its passage has passed the reading line", 0, { height: 380 }, {}, true],
+  ["it has been seen, and its passage is leaving", -1, { height: 900 }, {}, true],
+  ["its question can be answered", 0, { height: 900, answers: 700 }, {}, true],
+  ["the next passage's question can be answered", 0, { height: 600 }, { answers: 100 }, true],
+])("decides whether a picture hurries when %s", (_, top, shape, next, hurries) => {
+  const passage = at(top, { id: "a", ...shape });
+  const layout = layoutOf({ passages: [passage, at(passage.bottom, { id: "b", ...next })] });
+  const { cursor } = readAlong({ ...newCursor(passage), ...seen, depth: 10 }, passage, layout, reader);
+  expect(cursor.depth).toBe(hurries ? 18.5 : 15);
+});
+
+it.each<readonly [string, Partial<Cursor>, Shape, boolean]>([
+  ["has been seen and read", {}, {}, true],
+  ["has yet to reach its end", { isAtEnd: false }, {}, false],
+  ["has a step in view to take", { stepMs: 0 }, { steps: [0, 400] }, false],
+  ["has its next step below the view", {}, { steps: [0, 1200] }, true],
+])("decides whether the clock may stop for a last picture that %s", (_, cursor, shape, isIdle) => {
+  const passage = at(0, { height: 1500, ...shape });
+  const before = { ...newCursor(passage), ...seen, depth: 1000, ...cursor };
+  expect(readAlong(before, passage, layoutOf({ passages: [passage] }), reader).isIdle).toBe(isIdle);
 });

@@ -3,9 +3,12 @@ import { expect, it } from "vitest";
 import type { Clip } from "../../../../src/lab-kit/story/clip";
 import { type Cursor, newCursor } from "../../../../src/webview/follow/cursor";
 import type { FollowEvent } from "../../../../src/webview/follow/state";
+import { createStore } from "../../../../src/webview/platform/store";
 import { PassagePacing } from "../../../../src/webview/scenes/passage-pacing";
 import { autoplayOf, litPhrase, openingState } from "../../../../src/webview/stage/paced-picture";
 import type { Showing } from "../../../../src/webview/stage/showing";
+import { usePacing } from "../../../../src/webview/stage/use-pacing";
+import { mountHook } from "../session/mount-hook";
 import { blocksOf, passageFrom } from "./blocks";
 import { at } from "./followed-text";
 
@@ -71,4 +74,64 @@ it("moves a chart by its phrases, or plays it unless it waits for the reader", (
       Boolean,
     ),
   ).toEqual([]);
+});
+
+it("plays a clip or a chart without phrases by itself, but not a chart whose question has been answered", () => {
+  const { pacing } = paced();
+  const plain = { ...clip, staging: {} } as Clip;
+  expect(openingState(plain, showing({ pacing, plays: true }))).toEqual([1, 9]);
+  const predicted = { ...scene, prediction: { id: "q", question: "", answers: [] } };
+  const all = [{ pacing }, { scene: { ...scene, phrases: [] } }, { scene: predicted }];
+  expect(all.map((rest) => autoplayOf(showing(rest), { lab: "" }, { phrase: -1 })?.moves)).toEqual([
+    Infinity,
+    Infinity,
+    undefined,
+  ]);
+});
+
+/** A clip of the nodes S1 and S2, whom the text calls "s1" and "s2". It winds in no time. */
+function pacedClip(phrases: readonly object[] | undefined, cursor: Partial<Cursor> = {}) {
+  const text = paced(cursor);
+  const statusAt = (state: number) => ({ state, isMoving: false, isPlaying: false });
+  const status = createStore(statusAt(1), (_, state: number) => statusAt(state));
+  const lab = { presenter: { word: (node: string) => node.toLowerCase() } };
+  const run = { model: { nodes: ["S1", "S2"] } };
+  const playback = { clip: { ...clip, lab, run, staging: { phrases } }, status, windTo: status.dispatch };
+  const after = mountHook(() => usePacing(playback as never, text.pacing));
+  const readTo = (phrase: number, isChosen = false) => after(() => text.pacing.place.dispatch({ phrase, isChosen }));
+  return { ...text, status, after, readTo };
+}
+
+it("winds a clip to each phrase, lights its marks and reports the end", () => {
+  const { readTo, status, phrases, events } = pacedClip([{ state: 3, marks: ["S1"] }, { state: 6 }]);
+  expect(readTo(0)).toMatchObject({ isReading: true, isChosen: false, lit: ["S1"], marked: [3, 6] });
+  expect([status.state.state, phrases[0]!.ariaCurrent]).toEqual([3, "step"]);
+  expect(readTo(1, true)).toMatchObject({ isChosen: true, lit: [] });
+  readTo(2);
+  expect(events.slice(-2)).toMatchObject([
+    { isAtEnd: false, frame: 6 },
+    { isAtEnd: true, frame: 9 },
+  ]);
+});
+
+it("leaves a paused clip to the reader until the next phrase is pressed", () => {
+  const { readTo, after, events } = pacedClip([{ state: 3 }, { state: 6 }]);
+  readTo(0, true);
+  expect(after(({ pause }) => pause())).toMatchObject({ isReading: false, isChosen: false });
+  expect([events.at(-1)?.kind, readTo(1).isReading]).toEqual(["paused", true]);
+});
+
+it.each([
+  ["reading", -1, 1],
+  ["reading", Infinity, 1],
+  ["reading", 0, 9],
+  ["paused", 0, 1],
+] as const)("a clip without phrases that is %s at place %d shows state %i", (mode, phrase, state) => {
+  expect(pacedClip(undefined, { mode, place: { phrase } }).status.state.state).toBe(state);
+});
+
+it("lights the node or the value whose name is under the pointer", () => {
+  const { after, pacing } = pacedClip([]);
+  const lit = (text: string, isValue = false) => after(() => pacing.word.dispatch({ text, isValue })).lit;
+  expect([lit("s2"), lit("red", true), lit("the")]).toEqual([["S2"], ["red"], []]);
 });

@@ -5,6 +5,7 @@ import {
   cursorAt,
   followPages,
   followPaper,
+  isInView,
   type PaperPassage,
   shownPlace,
 } from "../../../../src/webview/follow/paper";
@@ -148,4 +149,68 @@ test("on whole pages, a remark stays until it is leaving, and longer if no other
 
 test("on whole pages, a remark of a section that the copy lacks is shown where it is found", () => {
   expect(onPages(0, undefined, "end", ["proof"])).toBe("right");
+});
+
+const tall = { top: 0, bottom: 1000 };
+const owners = {
+  "a remark that has left": remark("one", "own", -200, 200),
+  "a remark that is leaving": remark("one", "own", -100, 400),
+  "a remark at the top": remark("one", "own", 0, 300),
+  "a section that began above": section("one", -100),
+  "a section at the top": section("one", 0),
+};
+
+// The next passage is a remark from one position to another, or a section that starts at one.
+test.each<readonly [keyof typeof owners, "read" | "glanced at", "wheel" | "page", number[], boolean]>([
+  ["a remark that has left", "read", "wheel", [550, 1200], true],
+  ["a remark that has left", "read", "wheel", [551, 900], false],
+  ["a remark that has left", "read", "page", [900, 1100], true],
+  ["a remark that has left", "read", "page", [900, 1101], false],
+  ["a remark that has left", "read", "page", [800, 1300], true],
+  ["a remark that has left", "read", "page", [700], false],
+  ["a section that began above", "glanced at", "page", [700, 1100], true],
+  ["a section that began above", "glanced at", "page", [700, 1200], false],
+  ["a section that began above", "read", "page", [700, 1200], true],
+  ["a section that began above", "read", "page", [900, 1200], false],
+  ["a section that began above", "read", "page", [550], true],
+  ["a section that began above", "read", "page", [700], false],
+  ["a section at the top", "read", "page", [700, 1200], false],
+  ["a section at the top", "glanced at", "page", [380, 1200], true],
+  ["a remark that is leaving", "read", "page", [550, 1200], true],
+  ["a remark that is leaving", "read", "page", [600, 1200], false],
+  ["a remark that is leaving", "read", "wheel", [550, 900], false],
+  ["a remark that is leaving", "glanced at", "page", [550, 900], false],
+  ["a remark at the top", "read", "page", [550, 900], false],
+])(
+  "%s, once %s, and a move by the %s: does a passage at %j take the pane?",
+  (name, look, move, [top = 0, bottom], takes) => {
+    const own = owners[name];
+    const next = bottom === undefined ? section("two", top) : remark("two", "next", top, bottom - top);
+    const moment = { scrollTop: move === "page" ? 400 : 100, now: look === "read" ? 701 : 700 };
+    const { place } = followPaper(cursorAt(own, { scrollTop: 0, now: 0 }), {
+      view: tall,
+      passages: [own, next],
+      ...moment,
+    });
+    expect(place.section).toBe(takes ? "two" : "one");
+  },
+);
+
+test("a sliver of a passage at either edge does not count as in view", () => {
+  expect([-65, -64, 964, 965].map((top) => isInView({ top, bottom: top + 100 }, tall))).toEqual([
+    false,
+    true,
+    true,
+    false,
+  ]);
+});
+
+test.each([
+  [-1, 199, "next"],
+  [0, 199, "own"],
+  [-1, 200, "own"],
+])("on whole pages, a remark from %i to %i leaves the pane to %s", (top, bottom, expected) => {
+  const passages = [remark("one", "own", top, bottom - top), remark("one", "next", 500, 100)];
+  const layout = { view: tall, passages, section: "one", missing: [], scrollTop: 0, now: 0 };
+  expect(followPages(cursorAt(passages[0]!, layout), layout).place.remark).toBe(expected);
 });

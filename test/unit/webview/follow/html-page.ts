@@ -201,8 +201,8 @@ export function openPage(html = "", globals: Readonly<Record<string, unknown>> =
     innerHeight: 1092,
     ...globals,
   };
+  vi.useFakeTimers({ toFake: ["setTimeout", "clearTimeout", "setInterval", "clearInterval", "performance"] });
   for (const [name, value] of Object.entries(all)) vi.stubGlobal(name, value);
-  vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers().unstubAllGlobals());
   const find = (selector: string) => body.querySelector(selector) as unknown as HTMLElement;
   /** Sends an event that bubbles. Returns whether it was cancelled. */

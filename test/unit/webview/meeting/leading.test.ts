@@ -1,0 +1,264 @@
+// Leading a meeting: moving through its stops, the bottom line, and what is recorded on the way.
+import { describe, expect, it, vi } from "vitest";
+import type { Agenda, AgendaQuestion } from "../../../../src/reading/meeting/agenda";
+import { unarranged } from "../../../../src/reading/meeting/arrangement";
+import type { MinutesEntry } from "../../../../src/reading/minutes/minutes";
+import { guideAuthor } from "../../../../src/reading/model/point-header";
+import { questionKey } from "../../../../src/reading/model/question-key";
+import { allQuestions } from "../../../../src/webview/meeting/draft-questions";
+import { bottomLineOf } from "../../../../src/webview/meeting/line-actions";
+import type { ScreenProps } from "../../../../src/webview/meeting/meeting-model";
+import { stopEditFor } from "../../../../src/webview/meeting/stop-edits";
+import { useKeys } from "../../../../src/webview/meeting/use-keys";
+import { type Meeting, useMeeting } from "../../../../src/webview/meeting/use-meeting";
+import { createStore } from "../../../../src/webview/platform/store";
+import { DraftStore } from "../../../../src/wire/drafts/draft-store";
+import { mountHook } from "../reader/mount-hook";
+import { StubElement, stubPage } from "../reader/stub-page";
+
+const opening = "meeting.problem";
+const recap = "meeting.general";
+const questions: readonly AgendaQuestion[] = [
+  { id: "mei", text: "Why three?", by: "Mei" },
+  { id: "ben", text: "Who votes?", by: "Ben" },
+  { id: "guide", text: "What is lost?", by: guideAuthor, answerHtml: "<p>Nothing.</p>" },
+];
+const agenda = { questions, papers: [], minuted: [], members: ["Ann"], charts: [] } as unknown as Agenda;
+const holding = <Value>(value: Value) => createStore(value, (_, next: Value) => next);
+
+/** The stops are the opening, the three questions and the recap. */
+function lead(point = "", { shown = [] as readonly string[], isMinuted = false, isOnWebsite = false } = {}) {
+  const { status } = stubPage();
+  const entries: Record<string, MinutesEntry> = {};
+  const entry = (id: string): MinutesEntry => entries[id] ?? { text: "", answered: false };
+  const drafts = new DraftStore(async () => {});
+  const state = { point, askedAt: {}, arrangement: unarranged, proceedings: { shown, isMinuted } };
+  const actions: Partial<ScreenProps["actions"]> = {
+    drafts,
+    isOnWebsite,
+    revision: holding(0),
+    ended: holding(false),
+    minutes: { entry, movePrivateLines: vi.fn() } as never,
+    edit: ({ id }, change) => (entries[id] = { ...entry(id), ...change }),
+    turnTo: (id = "") => (state.point = id),
+    arrange: (arrangement) => (state.arrangement = arrangement),
+    setShown: (ids) => (state.proceedings = { ...state.proceedings, shown: ids }),
+    fillWindow: vi.fn(),
+    add: ({ text, by }, at) => {
+      drafts.put({ type: "point", key: text, text, by } as never);
+      if (at !== undefined) state.askedAt = { ...state.askedAt, [questionKey(text)]: at };
+      return text;
+    },
+  };
+  const fixed = { agenda, notes: [], papers: { loads: holding(new Map()) }, actions };
+  const { after } = mountHook(() => useMeeting({ ...fixed, ...state } as never));
+  const forward = () => after((meeting) => meeting.forward.act());
+  const type = (text: string) => bottomLineOf(after((meeting) => bottomLineOf(meeting).setText(text)));
+  const enter = (text: string) => after(type(text).act);
+  return { after, forward, type, enter, state, entries, status, actions };
+}
+const placeOf = ({ isOverview, stop, progress }: Meeting): string =>
+  isOverview ? `overview at ${stop.id}` : `${stop.id} ${progress.step}`;
+
+it("goes forward through every view to the recap, and names each step before it is taken", () => {
+  const { after, forward } = lead();
+  const seen = [after(), ...Array.from({ length: 6 }, forward)];
+  expect(seen.map((meeting) => [placeOf(meeting), meeting.forward.label])).toEqual([
+    [`overview at ${opening}`, "Begin"],
+    [`${opening} 0`, "Next question"],
+    ["mei 0", "Next question"],
+    ["ben 0", "Next question"],
+    ["guide 0", "Reveal"],
+    ["guide 1", "Next: Recap"],
+    [`${recap} 0`, "Copy for the chat"],
+  ]);
+});
+
+it("goes back within a stop, then through the stops, and ends in the overview", () => {
+  const { after, forward } = lead("guide");
+  forward();
+  const seen = Array.from({ length: 5 }, () => placeOf(after(({ back }) => back())));
+  expect(seen).toEqual(["guide 0", "ben 0", "mei 0", `${opening} 0`, `overview at ${opening}`]);
+});
+
+it("keeps a revealed answer during a look at the overview, where going back only selects", () => {
+  const { after, forward } = lead("guide");
+  forward();
+  after(({ set }) => set({ isEditing: true, closeUp: 1 }));
+  expect(after(({ select }) => select(undefined)).forward.label).toBe("Go to: From the guide");
+  expect(forward().progress).toEqual({ stop: "guide", step: 1, isEditing: false, closeUp: 0 });
+  after(({ select }) => select(undefined));
+  expect(placeOf(after(({ back }) => back()))).toBe("overview at ben");
+});
+
+describe("the members' questions that have been shown", () => {
+  it("are each recorded once, but not from the overview", () => {
+    const { after, state } = lead();
+    after(({ select }) => select({ id: "ben" }));
+    for (const id of ["mei", "guide", "mei"]) after(({ open }) => open(id));
+    expect(state.proceedings.shown).toEqual(["mei"]);
+  });
+
+  it.each([
+    ["are forgotten when a rehearsed meeting begins again", "", opening, false, []],
+    ["are kept when it begins again after minutes were taken", "", opening, true, ["mei"]],
+    ["are kept when the overview leads to a later stop", "", "guide", false, ["mei"]],
+    ["are kept when the leader steps back to the first stop", "guide", opening, false, ["mei"]],
+  ])("%s", (_, point, to, isMinuted, expected) => {
+    const { after, state } = lead(point, { shown: ["mei"], isMinuted });
+    after(({ open }) => open(to));
+    expect(state.proceedings.shown).toEqual(expected);
+  });
+
+  it("are filed as answered once left, if minutes are being taken and they have no conclusion", () => {
+    const { after, forward, entries, state } = lead("mei");
+    forward();
+    expect(entries).toEqual({});
+    after(() => (state.proceedings = { ...state.proceedings, isMinuted: true }));
+    expect(entries).toEqual({ mei: { text: "", answered: true } });
+    entries["ben"] = { text: "- Everyone", answered: false };
+    forward();
+    expect(entries["ben"].answered).toBe(false);
+  });
+
+  it("are in the recap, as is a dropped question that has minutes", () => {
+    const { after, state, entries } = lead(recap, { shown: ["mei"] });
+    const concluded = () =>
+      after()
+        .recap()
+        .concluded.map(({ id }) => id);
+    state.arrangement = { ...unarranged, dropped: ["ben", "guide"] };
+    entries["guide"] = { text: "- Nothing", answered: false };
+    state.proceedings = { shown: ["mei", "ben"], isMinuted: false };
+    expect(concluded()).toEqual(["mei", "guide"]);
+  });
+});
+
+describe("a question from the floor", () => {
+  it("is shown at once, and a stop with more to show resumes after the last of them", () => {
+    const { enter, forward } = lead("guide");
+    expect(enter("Ann: Is it safe?").stop).toMatchObject({ id: "Is it safe?", label: "Ann asks" });
+    expect(enter("Is it live?").forward.label).toBe("Resume: From the guide");
+    expect([forward(), forward(), forward()].map(placeOf)).toEqual(["guide 0", "guide 1", `${recap} 0`]);
+  });
+
+  it("is followed by the next stop if there was nothing more to show", () => {
+    const { enter, forward } = lead("mei");
+    enter("Is it safe?");
+    expect(placeOf(forward())).toBe("ben 0");
+  });
+
+  it("resumes nothing once the leader has gone elsewhere", () => {
+    const { enter, after } = lead("guide");
+    enter("Is it safe?");
+    after(({ open }) => open("mei"));
+    expect(after(({ open }) => open("Is it safe?")).forward.label).toBe("Next: Recap");
+  });
+
+  it("is only selected if it is typed in the overview", () => {
+    const { enter, state } = lead();
+    expect([placeOf(enter("Is it safe?")), state.askedAt]).toEqual(["overview at Is it safe?", {}]);
+  });
+
+  it("appears once after it has been published, under the id that has its minutes", () => {
+    const drafts = new DraftStore(async () => {});
+    for (const [key, text] of Object.entries({ d1: "why three?", d2: "New?", ben: "Who voted?" }))
+      drafts.put({ type: "point", key, text, by: "" } as never);
+    const ids = () => allQuestions(agenda, drafts).map(({ id }) => id);
+    expect(ids()).toEqual(["mei", "ben", "guide", "d2"]);
+    drafts.put({ type: "minutes", key: "d1" } as never);
+    expect(ids()).toEqual(["d1", "ben", "guide", "d2"]);
+  });
+});
+
+describe("the bottom line", () => {
+  it.each([
+    ["", "", false],
+    ["It is safe", "add to the minutes", true],
+    ["I doubt it #private", "add to my notes", true],
+    ["Is it safe?", "ask the room", true],
+    ["Mei: Is it safe?", "Mei asks the room", true],
+    [`${guideAuthor}: Is it safe?`, "ask the room", true],
+    ["3 4 5", "add to the minutes", true],
+    ["fig 2", "No PDF is open", false],
+  ])("with %j says %j", (text, hint, canAct) => {
+    const line = lead("mei").type(text);
+    expect([line.hint, line.act !== undefined]).toEqual([hint, canAct]);
+  });
+
+  it("adds minutes to the stop, and from the overview to the general discussion", () => {
+    const { enter, after, entries, actions } = lead("mei");
+    enter("One");
+    enter("Two");
+    after(({ select }) => select(undefined));
+    enter("Three");
+    expect(entries).toMatchObject({ mei: { text: "- One\n- Two" }, [recap]: { text: "- Three" } });
+    expect(actions.minutes?.movePrivateLines).toHaveBeenCalledTimes(3);
+    expect([placeOf(enter("")), actions.drafts?.all("question")]).toEqual(["mei 0", []]);
+  });
+
+  it("moves the last minute to the previous stop", () => {
+    const { after, entries } = lead("ben");
+    entries["mei"] = { text: "- One\n", answered: false };
+    entries["ben"] = { text: "- Two\n- Three\n  more", answered: false };
+    bottomLineOf(after()).moveBack?.();
+    expect(entries).toMatchObject({ mei: { text: "- One\n- Three\n  more" }, ben: { text: "- Two" } });
+  });
+
+  it.each([
+    ["without minutes", "ben", ""],
+    ["at the first stop", opening, "- One"],
+    ["before a paragraph", "ben", "- One\nProse"],
+    ["beside private text", "ben", "- One #private\n- Two"],
+  ])("moves nothing back %s", (_, id, text) => {
+    const { after, entries } = lead(id);
+    entries[id] = { text, answered: false };
+    expect(bottomLineOf(after()).moveBack).toBeUndefined();
+  });
+});
+
+it.each([
+  ["mei", "ArrowRight", true, "ben mei guide", "mei", "“Mei asks” is now stop 3."],
+  ["ben", "ArrowLeft", true, "ben mei guide", "ben", "“Ben asks” is now stop 2."],
+  ["guide", "ArrowRight", true, "mei ben guide", "guide", ""],
+  ["mei", "ArrowRight", false, "mei ben guide", "mei", ""],
+  ["mei", "Delete", false, "ben guide", "ben", "“Mei asks” is now a spare, after the recap."],
+  [recap, "Delete", false, "mei ben guide", recap, ""],
+])("at %s, %s (Shift: %s) leaves the order %j", (point, key, hasShift, order, selected, said) => {
+  const { after, status } = lead(point);
+  const { stops, stop } = after((meeting) => stopEditFor(meeting, key, hasShift)?.());
+  const ids = stops.slice(1, -1).map(({ id }) => id);
+  expect([ids.join(" "), stop.id, status.textContent]).toEqual([order, selected, said]);
+});
+
+it.each([
+  [false, [[false], [true]]],
+  [true, [[true], [true]]],
+])("full screen is toggled in the editor, and always requested on a website (%s)", (isOnWebsite, calls) => {
+  const { after, actions } = lead("", { isOnWebsite });
+  for (const _ of calls) after(({ toggleFullScreen }) => toggleFullScreen());
+  expect(vi.mocked(actions.fillWindow)?.mock.calls).toEqual(calls);
+});
+
+describe("a key", () => {
+  class Field extends StubElement {}
+  const field = (id: string, value: string) => Object.assign(new Field(), { id, value });
+  const line = field("meeting-line", "");
+
+  it.each([
+    ["is taken in the empty line", {}, "empty"],
+    ["does not find the line empty with Ctrl", { ctrlKey: true }, "other"],
+    ["does not find the line empty with Cmd", { metaKey: true }, "other"],
+    ["does not find the line empty if it has text", { target: field("meeting-line", "a") }, "other"],
+    ["does not mistake another field for the line", { target: field("minutes", "") }, "other"],
+    ["is left alone with Alt", { altKey: true }, undefined],
+    ["is left to an input method", { isComposing: true }, undefined],
+    ["is not handled twice", { defaultPrevented: true }, undefined],
+    ["is left to a simulation beside the meeting", { target: new StubElement(".simulation-beside") }, undefined],
+  ])("%s", (_, event, expected) => {
+    const { page } = stubPage({ HTMLTextAreaElement: Field });
+    let seen: string | undefined;
+    mountHook(() => useKeys((__, isLineEmpty) => () => (seen = isLineEmpty ? "empty" : "other")));
+    expect([page.fire("keydown", { target: line, ...event }), seen]).toEqual([expected !== undefined, expected]);
+  });
+});

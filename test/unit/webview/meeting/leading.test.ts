@@ -1,4 +1,5 @@
 // Leading a meeting: moving through its stops, the bottom line, and what is recorded on the way.
+import type { VNode } from "preact";
 import { describe, expect, it, vi } from "vitest";
 import type { Agenda, AgendaQuestion } from "../../../../src/reading/meeting/agenda";
 import { unarranged } from "../../../../src/reading/meeting/arrangement";
@@ -6,6 +7,7 @@ import type { MinutesEntry } from "../../../../src/reading/minutes/minutes";
 import { guideAuthor } from "../../../../src/reading/model/point-header";
 import { questionKey } from "../../../../src/reading/model/question-key";
 import { allQuestions } from "../../../../src/webview/meeting/draft-questions";
+import { Line } from "../../../../src/webview/meeting/line";
 import { bottomLineOf } from "../../../../src/webview/meeting/line-actions";
 import type { ScreenProps } from "../../../../src/webview/meeting/meeting-model";
 import { stopEditFor } from "../../../../src/webview/meeting/stop-edits";
@@ -26,9 +28,19 @@ const questions: readonly AgendaQuestion[] = [
 const agenda = { questions, papers: [], minuted: [], members: ["Ann"], charts: [] } as unknown as Agenda;
 const holding = <Value>(value: Value) => createStore(value, (_, next: Value) => next);
 
+class Field extends StubElement {}
+const field = (id: string, value: string) => Object.assign(new Field(), { id, value });
+
 /** The stops are the opening, the three questions and the recap. */
-function lead(point = "", { shown = [] as readonly string[], isMinuted = false, isOnWebsite = false } = {}) {
-  const { status } = stubPage();
+function lead(
+  point = "",
+  { shown = [] as readonly string[], isMinuted = false, isOnWebsite = false, asked = questions } = {},
+) {
+  const { page, status } = stubPage({
+    HTMLTextAreaElement: Field,
+    HTMLSelectElement: Field,
+    getComputedStyle: () => ({ gridTemplateColumns: "1fr 1fr" }),
+  });
   const entries: Record<string, MinutesEntry> = {};
   const entry = (id: string): MinutesEntry => entries[id] ?? { text: "", answered: false };
   const drafts = new DraftStore(async () => {});
@@ -38,7 +50,7 @@ function lead(point = "", { shown = [] as readonly string[], isMinuted = false, 
     isOnWebsite,
     revision: holding(0),
     ended: holding(false),
-    minutes: { entry, movePrivateLines: vi.fn() } as never,
+    minutes: { entry, movePrivateLines: vi.fn(), status: { kind: "saved" } } as never,
     edit: ({ id }, change) => (entries[id] = { ...entry(id), ...change }),
     turnTo: (id = "") => (state.point = id),
     arrange: (arrangement) => (state.arrangement = arrangement),
@@ -50,12 +62,12 @@ function lead(point = "", { shown = [] as readonly string[], isMinuted = false, 
       return text;
     },
   };
-  const fixed = { agenda, notes: [], papers: { loads: holding(new Map()) }, actions };
+  const fixed = { agenda: { ...agenda, questions: asked }, notes: [], papers: { loads: holding(new Map()) }, actions };
   const { after } = mountHook(() => useMeeting({ ...fixed, ...state } as never));
   const forward = () => after((meeting) => meeting.forward.act());
   const type = (text: string) => bottomLineOf(after((meeting) => bottomLineOf(meeting).setText(text)));
   const enter = (text: string) => after(type(text).act);
-  return { after, forward, type, enter, state, entries, status, actions };
+  return { page, after, forward, type, enter, state, entries, status, actions };
 }
 const placeOf = ({ isOverview, stop, progress }: Meeting): string =>
   isOverview ? `overview at ${stop.id}` : `${stop.id} ${progress.step}`;
@@ -197,6 +209,17 @@ describe("the bottom line", () => {
     expect([placeOf(enter("")), actions.drafts?.all("question")]).toEqual(["mei 0", []]);
   });
 
+  it("takes three numbers for a count only while a show of hands is open", () => {
+    const asked = [{ ...questions[2]!, hands: { lab: "raft", seen: [] } }];
+    const { enter, type, after, forward } = lead("guide", { asked });
+    expect(enter("3 4 5").progress.hands).toEqual([3, 4, 5]);
+    after(({ select }) => select(undefined));
+    expect(type("3 4 5").isCounting).toBe(false);
+    forward();
+    forward();
+    expect(type("3 4 5").isCounting).toBe(false);
+  });
+
   it("moves the last minute to the previous stop", () => {
     const { after, entries } = lead("ben");
     entries["mei"] = { text: "- One\n", answered: false };
@@ -240,9 +263,56 @@ it.each([
   expect(vi.mocked(actions.fillWindow)?.mock.calls).toEqual(calls);
 });
 
+it.each([
+  ["ben", "", "PageDown", "guide 0", ""],
+  ["ben", "", "PageUp", "mei 0", ""],
+  ["ben", "", "ArrowRight", "guide 0", ""],
+  ["ben", "", "ArrowLeft", "mei 0", ""],
+  ["ben", "", "ArrowUp", "ben 0, editing", ""],
+  ["ben", "", "ArrowUp Escape", "ben 0", ""],
+  ["ben", "", "Escape", "overview at ben", ""],
+  ["ben", "", "Escape Escape", "ben 0", ""],
+  ["ben", "", "Escape ArrowRight", "overview at guide", ""],
+  ["ben", "", "Escape ArrowUp", `overview at ${opening}`, ""],
+  ["mei", "", "Escape ArrowDown", "overview at guide", ""],
+  ["ben", "", "Escape Home", `overview at ${opening}`, ""],
+  ["ben", "", "Escape End", `overview at ${recap}`, ""],
+  ["ben", "", "Escape Delete", "overview at guide", ""],
+  ["ben", "", "Ctrl+f", "ben 0, typing /", ""],
+  ["ben", "", "Ctrl+PageDown", "ben 0", ""],
+  ["ben", "", "Ctrl+Shift+f", "ben 0", ""],
+  ["ben", "Safe", "ArrowRight", "ben 0, typing Safe", ""],
+  ["ben", "Safe", "Enter", "ben 0", "ben: - Safe"],
+  ["ben", "Safe", "PageDown", "guide 0", "ben: - Safe"],
+  ["ben", "Safe", "Enter Shift+PageUp", "ben 0", "mei: - Safe"],
+  ["ben", "Safe", "Enter ArrowUp Shift+PageUp", "ben 0, editing", "ben: - Safe"],
+  ["ben", "Safe?", "Enter", "Safe? 0", ""],
+  ["ben", "Safe?", "Shift+Enter", "ben 0", "ben: - Safe?"],
+  ["ben", "fig 2", "Enter", "ben 0, typing fig 2", ""],
+  ["ben", "fig 2", "PageDown", "guide 0", ""],
+  ["ben", "/tmp is full", "PageDown", "guide 0", "ben: - /tmp is full"],
+  ["ben", "/", "PageDown", "guide 0", ""],
+  ["ben", "/quorum", "Escape", "ben 0", ""],
+])("at %s with %j in the line, %s leads to %j and the minutes %j", (point, text, keys, expected, minutes) => {
+  const { page, after, type, entries } = lead(point);
+  type(text);
+  let meeting = after();
+  const line = mountHook(() => Line({ meeting }));
+  const target = field("meeting-line", text);
+  const { ref } = line.after().props.children.find((child?: VNode) => child?.type === "textarea");
+  ref.current = Object.assign(target, { select() {} });
+  for (const chord of keys.split(" ")) {
+    const event = { key: chord.split("+").at(-1), shiftKey: chord.includes("Shift"), ctrlKey: chord.includes("Ctrl") };
+    meeting = after(() => page.fire("keydown", { ...event, target }));
+    target.value = bottomLineOf(meeting).text;
+    line.after();
+  }
+  const seen = [placeOf(meeting), meeting.progress.isEditing && "editing", target.value && `typing ${target.value}`];
+  const written = Object.entries(entries).flatMap(([id, entry]) => (entry.text ? `${id}: ${entry.text}` : []));
+  expect([seen.filter(Boolean).join(", "), written.join()]).toEqual([expected, minutes]);
+});
+
 describe("a key", () => {
-  class Field extends StubElement {}
-  const field = (id: string, value: string) => Object.assign(new Field(), { id, value });
   const line = field("meeting-line", "");
 
   it.each([

@@ -32,7 +32,7 @@ const rename = (text: string) => ({ kind: "set", field: "title", text }) as cons
 /** The host answers with `answers`, which the test may change. */
 async function start(setup: Partial<PlannerSetup> = {}, browser = stubPage()) {
   const ready = { season: "winter", stored: { plan }, draftName: "winter", library: [], today, ...setup };
-  const answers: Record<string, () => unknown> = { ready: () => ready };
+  const answers: Record<string, () => unknown> = { ready: () => ready, previewImport: () => setup.draft?.pending };
   const call = vi.fn(async (method: string, _: unknown) => answers[method]?.());
   const store = createStore(initialState, update);
   const actions = createActions(store, { call, saveState() {} } as never);
@@ -118,6 +118,26 @@ describe("saving", () => {
     expect(draft()).toMatchObject({ base: { title: "Mine" }, plan });
   });
 
+  const pending = { source: { file: "", text: "" }, interpretation: { corrections: {} }, plan, keys: [] } as never;
+  const importing = { draft: { base: plan, plan, pasted: "", pending } };
+
+  it("an import merges it again after a reload, and after a refusal", async () => {
+    const { sent, state } = await saved(() => ({ outcome: "refused", stored: storing({ where: "A" }) }), importing);
+    expect([sent("previewImport").length, state().history]).toEqual([2, []]);
+  });
+
+  it("an import cannot be undone", async () => expect((await saved(success, importing)).state().history).toEqual([]));
+
+  it("stops if a correction fails", async () => {
+    const { actions, answers, sent, draft, state } = await start(importing);
+    expect(draft()?.pending).toEqual(pending);
+    answers["previewImport"] = () => Promise.reject(new Error("Unreadable."));
+    actions.correct((all) => all);
+    actions.save();
+    await settled();
+    expect([sent("save"), state().warning]).toEqual([[], "Unreadable."]);
+  });
+
   it("a new season cannot be undone", async () =>
     expect((await saved(success, { season: undefined })).state().history).toEqual([]));
 
@@ -133,8 +153,11 @@ describe("saving", () => {
     expect(state().warning).toBeUndefined();
   });
 
-  it("ignores the files while it changes them", async () => {
-    const { state, dispatch } = await saved(() => new Promise(() => {}));
+  it("ignores the files, and a second request, while it changes them", async () => {
+    const { state, dispatch, actions, sent } = await saved(() => new Promise(() => {}));
+    actions.save();
+    await settled();
+    expect(sent("save")).toHaveLength(1);
     dispatch({ kind: "filesChanged", stored: storing({ where: "Room 2" }) });
     expect(state()).toMatchObject({ isSaving: true, stored: { plan } });
   });
@@ -181,6 +204,12 @@ describe("adding papers", () => {
     act(actions);
     actions.tick(fog);
     expect(titles().join(" ")).toBe(expected);
+  });
+
+  it("has no date to take over from a paper that was never saved", async () => {
+    const { actions, state } = await start({ stored: storing({ meetings: [meetingOn("Ice", "2027-01-11")] }) });
+    actions.untick("Ice");
+    expect([state().plan.meetings, state().replacing]).toEqual([[], undefined]);
   });
 
   it("replaces a meeting's paper with the first of several", async () => {
@@ -298,6 +327,7 @@ describe("the table's rows", () => {
     ["Gulls Tides", "Tides | Gulls | off | Fog | Ice"],
     ["Gulls Gulls words Tides date", "Gulls | words | Tides | off | Fog | Ice | date"],
     ["words Tides date Fog link", "words | Tides | date | Gulls | off | Fog | Ice | link"],
+    ["Fog words", "Tides | Gulls | off | Fog | Ice | words"],
     ["words words", "words | words | Tides | Gulls | off | Fog | Ice"],
     ["words words link Ice", "2 lines of text, with no date or link | link | Ice | Tides | Gulls | off | Fog"],
     [`${links(9)} date Tides`, "9 lines with 9 unused links, and no date | date | Tides | Gulls | off | Fog | Ice"],

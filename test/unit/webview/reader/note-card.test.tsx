@@ -1,10 +1,13 @@
 // The initial rendering of a note's card and editor.
 import { render } from "preact-render-to-string";
-import { describe, expect, it } from "vitest";
-import { type NoteCardProps, NoteCard } from "../../../../src/webview/notes/note-card";
+import { afterEach, describe, expect, it } from "vitest";
+import { AudienceMenu, AudienceRow } from "../../../../src/webview/notes/note-audience";
+import { type NoteCardProps, NoteCard, truncate } from "../../../../src/webview/notes/note-card";
 import { NoteEditor } from "../../../../src/webview/notes/note-editor";
-import { guideLocator } from "../../../../src/webview/notes/note-location";
-import type { NoteDraft, Note } from "../../../../src/wire/note";
+import { guideLocator, onPage } from "../../../../src/webview/notes/note-location";
+import { pageGroup } from "../../../../src/webview/notes/page-group";
+import type { MenuItem } from "../../../../src/webview/ui/menu";
+import type { NoteDraft, Note, NoteGroup } from "../../../../src/wire/note";
 import { readHtml, textOf, elements } from "../../reading/page/read-html";
 
 const nothing = (): void => {};
@@ -98,6 +101,125 @@ describe("NoteCard", () => {
     const citation = { reading: "synod", page: "7", quotation: quote.exact };
     const html = card({ citation }, undefined, { kind: "passage", page: 7, quote });
     expect(buttons(html)).toEqual(["“a passage of the text”", "Edit", "Adjust", "Delete"]);
+  });
+});
+
+describe("a card's offers", () => {
+  const passage = { kind: "passage", page: 7, quote } as const;
+  const area = { left: 1, bottom: 2, right: 3, top: 4 };
+  const [changed, lost] = [{ kind: "changed" }, { kind: "lost" }] as const;
+  const theirs = { author: "ada" };
+  const shown = (changes: Partial<Note>, props: Partial<NoteCardProps>): string =>
+    render(
+      <NoteCard
+        {...{ note: { ...note, ...changes }, location: onPage(1), lost: undefined, papers }}
+        actions={{ ...actions, askGroup: nothing }}
+        {...props}
+      />,
+    );
+
+  it.each<[string, Partial<Note>, Partial<NoteCardProps>, string]>([
+    ["an open question", { kind: "question" }, {}, "Edit, Ask the group, Delete"],
+    ["an answered question", { kind: "question", done: true }, {}, "Edit, Delete"],
+    ["a question in a private file", { kind: "question", coveredBy: "file" }, {}, "Edit, Delete"],
+    ["a private note that the group can read", { isExposed: true }, {}, "Move to my folder, Edit, Delete"],
+    [
+      "a reworded passage",
+      {},
+      { location: passage, moved: true },
+      "“”, Keep it here, Attach to selection, Edit, Delete",
+    ],
+    ["a lost passage", {}, { location: passage, lost: { candidate: undefined } }, "Attach to selection, Edit, Delete"],
+    ["an area", {}, { location: onPage(1, area) }, "Edit, Adjust, Delete"],
+    ["a changed area", {}, { location: onPage(1, area, changed) }, "Keep it here, Draw it again, Edit, Adjust, Delete"],
+    ["a lost area", {}, { location: onPage(1, area, lost) }, "Draw it again, Edit, Adjust, Delete"],
+    ["a changed page", {}, { location: onPage(1, undefined, changed) }, "Keep it here, Edit, Delete"],
+    ["a card away from its place", {}, { place: "p. 3" }, "p. 3, Edit, Delete"],
+    ["another member's reworded passage", theirs, { location: passage, moved: true }, "“”, Open file"],
+    ["another member's lost passage", theirs, { location: passage, lost: { candidate: passage } }, "Open file"],
+    ["another member's changed area", theirs, { location: onPage(1, area, changed) }, "Open file"],
+  ])("on %s", (_, changes, props, expected) =>
+    expect(buttons(shown(changes, props)).join(", ").replace(quote.exact, "")).toBe(expected),
+  );
+
+  it("name the kind unless the note is a plain one of the reader's", () => {
+    const isNamed = (changes: Partial<Note>, place?: string) =>
+      !shown(changes, { place }).includes('note-kind" hidden');
+    expect(isNamed({})).toBe(false);
+    const others = [{ html: undefined }, { kind: "todo" }, theirs, { creator: "Ben" }] as const;
+    expect([...others.map((each) => isNamed(each)), isNamed({}, "p. 3")]).not.toContain(false);
+  });
+
+  it("let only its writer tick a to-do or choose a colour", () => {
+    expect([{}, theirs].map((each) => shown({ kind: "todo", ...each }, {}).includes("disabled"))).toEqual([
+      false,
+      true,
+    ]);
+    const ticked = (each: Partial<Note>) =>
+      /title="(\w+)" checked/.exec(shown({ kind: "highlight", ...each }, {}))?.[1];
+    expect([ticked({}), ticked({ colour: "pink" }), ticked(theirs)]).toEqual(["Yellow", "Pink", undefined]);
+  });
+
+  it("shorten a quotation of over 120 characters, at the end of a word", () => {
+    const words = "quorum ".repeat(17);
+    expect([truncate(`${words}\na`), truncate(`a ${words}`)]).toEqual([
+      `${words}a`,
+      `a ${"quorum ".repeat(16).trim()}…`,
+    ]);
+  });
+});
+
+describe("who can read a note", () => {
+  afterEach(() => pageGroup.dispatch(undefined));
+  const group: NoteGroup = { defaultAudience: "personal", isOnlyForPaper: false };
+  const forPaper = { ...group, isOnlyForPaper: true };
+  const published = { ...group, website: "public" } as const;
+  const shared = { audience: "group" } as const;
+  const citation = { reading: "synod", page: "7", quotation: "" };
+
+  it.each<[string, NoteGroup | undefined, Partial<Note>, string | undefined]>([
+    ["a note without a group", undefined, {}, undefined],
+    ["another member's note", group, { ...shared, author: "ada" }, undefined],
+    ["a personal note", published, {}, "Only me, or Group, and its public website"],
+    ["a shared note that is not published", published, shared, "Group, or Only me"],
+    ["a published note", undefined, { ...shared, website: "public" }, "Group, and its public website, or Only me"],
+    ["a note on a guide that the group lacks", forPaper, {}, "Only me"],
+    ["a note on a paper that the group has", forPaper, { citation }, "Only me, or Group"],
+    ["a tagged note", group, { body: "#private" }, "Private"],
+    ["a tagged note in the group's file", group, { ...shared, body: "#private", isExposed: true }, "Private"],
+    ["a shared note that is withheld out of caution", group, { ...shared, coveredBy: "passage" }, "Group, or Only me"],
+  ])("is shown on the card of %s", (_, readers, changes, expected) => {
+    pageGroup.dispatch(readers);
+    let items: readonly MenuItem[] = [];
+    const Probe = () => {
+      const menu = AudienceMenu({ note: { ...note, ...changes }, choose: nothing });
+      items = menu?.props.items ?? [];
+      return menu;
+    };
+    const lock = /Private/.exec(render(<Probe />))?.[0];
+    const titles = items
+      .toSorted((one, other) => Number(other.isCurrent) - Number(one.isCurrent))
+      .map(({ title }) => title);
+    expect(titles.join(", or ") || lock).toBe(expected);
+  });
+
+  it.each<[string, NoteGroup | undefined, Partial<Parameters<typeof AudienceRow>[0]>, RegExp]>([
+    ["without a group", undefined, {}, /^$/],
+    ["for the reader", group, { audience: "personal" }, /^\[x\]Only me\[ \]Group.*cannot read it/],
+    ["for the group", group, {}, /^\[ \]Only me\[x\]Group.*for all its members/],
+    ["for a website", published, {}, /on its public website/],
+    ["for a summary", published, { isNeverPublished: true }, /for all its members/],
+    ["with a tag", group, { cause: "tag" }, /^\[x\]Only me\[-\]Group Private.*tagged #private/],
+    ["with a tag and no group", undefined, { cause: "tag" }, /^ Private/],
+    ["on a guide that the group lacks", forPaper, { audience: "personal" }, /^Saved in your personal/],
+    ["on a paper that the group has", forPaper, { isAboutPaper: true }, /\[x\]Group/],
+    ["in a note that another group has", undefined, { note: { ...note, ...shared } }, /\[x\]Group.*all its members/],
+  ])("is said while it is written %s", (_, readers, props, expected) => {
+    pageGroup.dispatch(readers);
+    const usual = { ...shared, cause: undefined, note: undefined, isAboutPaper: false, choose: nothing };
+    const box = (input: string) => (input.includes("checked") ? "[x]" : input.includes("disabled") ? "[-]" : "[ ]");
+    const html = render(<AudienceRow {...usual} {...props} />);
+    expect(html.replace(/<input[^>]*>/g, box).replace(/<[^>]*>/g, "")).toMatch(expected);
   });
 });
 

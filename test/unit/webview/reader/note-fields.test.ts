@@ -50,6 +50,7 @@ it.each([
 
 it("only a plain Enter continues a list", () => {
   expect(typed("- a[b]", continueList, { key: "Enter" })).toBe("- a\n- []");
+  expect(typed("- a\n- []", continueList, { key: "Enter" })).toBe("- a\n\n[]");
   const held = ["shiftKey", "ctrlKey", "metaKey", "altKey", "isComposing"].map((name) => ({ [name]: true }));
   for (const other of [{ key: "a" }, ...held])
     expect(typed("- a[]", continueList, { key: "Enter", ...other })).toBe("- a[]");
@@ -74,6 +75,7 @@ describe("a field saves itself", () => {
     ["if it was only focused, without a draft", "noDraft focus tab", 1],
     ["not if it was only focused, with a restored draft", "focus tab", 0],
     ["not on a second visit that only focuses it", "type tab focus tab", 1],
+    ["not again, once it has no draft", "type tab noDraft tab", 1],
     ["not if it was never entered", "noDraft focusOut press click", 0],
     ["not on its own controls", "type press control", 0],
     ["not on other keys, nor before a click is complete", "type key release", 0],
@@ -136,6 +138,7 @@ describe("a note's command, arriving after the selection has changed", () => {
     ["ignores a chord without Ctrl", "k n", "note", "later", "later"],
     ["ignores another chord", "Ctrl+j n", "note", "later", "later"],
     ["ignores a second key with Ctrl", "Ctrl+k Ctrl+n", "note", "later", "later"],
+    ["ignores a second key with Cmd", "Cmd+k Cmd+n", "note", "later", "later"],
     ["ignores a chord that has ended", "Ctrl+k x n", "note", "later", "later"],
   ] as const)("%s", (_, keys, kind, used, left) => {
     let words = "earlier";

@@ -113,6 +113,15 @@ it("a note on a section is shown at its heading, or on the first page if this ed
   expect([shown({ id: "n-1" }), shown({ id: "n-2" })]).toEqual(["12 Gulls", undefined]);
 });
 
+it("a note on a section covers both lines of a heading that wraps, and no other text", () => {
+  const lines = [heading("Harbours", 740, 1), heading("Tides of the", 600), heading("northern sound", 584)];
+  const paper = buildPaperText([[...lines, ...rows(560, ["A brass machine predicts them."])]]);
+  const sections = [{ step: "tides", linkedNote: undefined, start: 1 }];
+  const version = { citationAt: (location: unknown) => location };
+  const cite = sectionCitations(sections, "p", new TextLayerMap(new PassageFinder(paper)), version as never);
+  expect(cite({ answers: "tides" })).toMatchObject({ quote: { exact: "Tides of the\nnorthern sound" } });
+});
+
 describe("in another version of the PDF", () => {
   const old = open("old");
   const kept = old.cite("noon boat");

@@ -1,5 +1,6 @@
 // Leading a meeting: moving through its stops, the bottom line, and what is recorded on the way.
-import type { VNode } from "preact";
+import { h, type VNode } from "preact";
+import { renderToString } from "preact-render-to-string";
 import { describe, expect, it, vi } from "vitest";
 import type { Agenda, AgendaQuestion } from "../../../../src/reading/meeting/agenda";
 import { unarranged } from "../../../../src/reading/meeting/arrangement";
@@ -310,6 +311,24 @@ it.each([
   const seen = [placeOf(meeting), meeting.progress.isEditing && "editing", target.value && `typing ${target.value}`];
   const written = Object.entries(entries).flatMap(([id, entry]) => (entry.text ? `${id}: ${entry.text}` : []));
   expect([seen.filter(Boolean).join(", "), written.join()]).toEqual([expected, minutes]);
+});
+
+it.each([
+  ["", "", "Overview Begin PgDn"],
+  ["mei", "", "2 of 5 Edit ↑ Move to previous stop Next question PgDn"],
+  ["mei", "Safe", "2 of 5 Enter add to the minutes Next question PgDn"],
+  ["ben", "", "3 of 5 Next question PgDn"],
+  ["ben", "fig 2", "3 of 5 No PDF is open Next question PgDn"],
+  [recap, "", "Overview Copy for the chat PgDn"],
+])("at %j with %j in the line, the bar offers only what applies", (point, text, expected) => {
+  const { after, type, entries } = lead(point);
+  entries["mei"] = { text: "- One", answered: false };
+  type(text);
+  const html = renderToString(h(Line, { meeting: after() }));
+  const words = html
+    .replace(/<textarea.*<\/textarea>|<button[^>]* hidden>.*?<\/button>|<[^>]*>/g, " ")
+    .replace(/ +/g, " ");
+  expect([words.trim(), html.includes('aria-label="Back')]).toEqual([expected, point !== ""]);
 });
 
 describe("a key", () => {

@@ -150,6 +150,12 @@ describe("a card's offers", () => {
     expect([...others.map((each) => isNamed(each)), isNamed({}, "p. 3")]).not.toContain(false);
   });
 
+  it("say whether a page or a figure is in doubt", () => {
+    const doubts = [onPage(1, undefined, changed), onPage(1, area, changed), onPage(1, area, lost)];
+    const said = doubts.map((location) => /pages differ|may have changed|not found/.exec(shown({}, { location }))?.[0]);
+    expect(said).toEqual(["pages differ", "may have changed", "not found"]);
+  });
+
   it("let only its writer tick a to-do or choose a colour", () => {
     expect([{}, theirs].map((each) => shown({ kind: "todo", ...each }, {}).includes("disabled"))).toEqual([
       false,
@@ -185,6 +191,9 @@ describe("who can read a note", () => {
     ["a published note", undefined, { ...shared, website: "public" }, "Group, and its public website, or Only me"],
     ["a note on a guide that the group lacks", forPaper, {}, "Only me"],
     ["a note on a paper that the group has", forPaper, { citation }, "Only me, or Group"],
+    ["another member's tagged note", group, { ...shared, body: "#private", author: "ada" }, "Private"],
+    ["a note from another session's guide", group, { origin: "s1" }, "Only me"],
+    ["a summary, which is never published", { ...published, ...forPaper }, { answers: "summary" }, "Only me, or Group"],
     ["a tagged note", group, { body: "#private" }, "Private"],
     ["a tagged note in the group's file", group, { ...shared, body: "#private", isExposed: true }, "Private"],
     ["a shared note that is withheld out of caution", group, { ...shared, coveredBy: "passage" }, "Group, or Only me"],

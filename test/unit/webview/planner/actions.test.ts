@@ -242,9 +242,9 @@ describe("adding papers", () => {
   it("hands the paths of PDFs to the host, with the meeting that they are for", async () => {
     const { actions, state, titles, sent } = await start();
     actions.replace("Gulls");
-    actions.type(' "/home/ann/a.pdf"');
+    actions.type(' "/papers/a.pdf"');
     actions.addPasted();
-    expect(sent("choosePdfs")).toEqual([{ paths: ["/home/ann/a.pdf"], target: { key: "Gulls" } }]);
+    expect(sent("choosePdfs")).toEqual([{ paths: ["/papers/a.pdf"], target: { key: "Gulls" } }]);
     expect([titles(), state().pasted]).toEqual([["Tides", "Gulls"], ""]);
   });
 

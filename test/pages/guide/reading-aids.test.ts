@@ -29,7 +29,7 @@ test("a card explains a term, a citation or a run", async () => {
   await step("a link in a fold previews its run, and opens the simulator", () => checkRunCard(visit));
 });
 
-test("the text keeps its place when the pane moves below it, and back", async () => {
+test("the text keeps its place, and the stage the picture that was asked for, when the pane moves below it, and back", async () => {
   const { page } = await openSession(shipped(5), { viewport: { width: 920, height: 620 } });
   const paragraph = page.locator(".body p", { hasText: "No amount of learning" });
   const afterFrames = () =>
@@ -39,10 +39,16 @@ test("the text keeps its place when the pane moves below it, and back", async ()
     });
   await page.mouse.wheel(0, 1);
   await readAt(paragraph, 0.07);
+  await paragraph.getByText("share out the losses").click();
+  const headline = page.locator(".guide-stage .stage-headline");
+  await eventually(() => headline.allTextContents()).toEqual([expect.stringMatching(/share out the losses/i)]);
+  const chosen = await headline.allTextContents();
   const top = await afterFrames();
   for (const width of [540, 920, 1400, 700]) {
     await page.setViewportSize({ width, height: 620 });
     expect.soft(Math.abs((await afterFrames()) - top), `at ${width} px`).toBeLessThan(30);
+    await page.waitForTimeout(300);
+    expect.soft(await headline.allTextContents(), `at ${width} px`).toEqual(chosen);
   }
 });
 

@@ -51,7 +51,8 @@ export function PaperPlan(props: Props): JSX.Element {
   const isReturning = left !== undefined && (!ownCitation || ownCitation === left.citation);
   // The frame scrolls to the top of each new step after these effects, and the remarks arrive later still.
   useLayoutEffect(() => {
-    if (isReturning) queueMicrotask(() => goTo(left.place, left.offset));
+    const hasMovedOn = host.planPositions.get(reading.id)?.place.section !== left?.place.section;
+    if (isReturning && !hasMovedOn) queueMicrotask(() => goTo(left.place, left.offset));
   }, [remarks === noRemarks]);
   useLayoutEffect(() => {
     if (isReturning) return;

@@ -27,6 +27,8 @@ export function ReadIt(props: Props): JSX.Element {
   useDerivedPlan(props, reading, state?.chapter && !state.chapterPages ? undefined : state?.content?.passages.paper);
   useAlternativeOfFile(props, state?.foundTitle);
   useLayoutEffect(() => {
+    // If a download fails, the plan opens at the top, which says why.
+    if (hasPdf) host.planPositions.delete(reading.id);
     host.setShownPaper(hasPdf ? reading.id : undefined);
     return () => host.setShownPaper(undefined);
   }, [hasPdf]);

@@ -9,7 +9,7 @@ import * as questions from "../../../src/webview/pages/questions/state";
 import * as simulation from "../../../src/webview/pages/simulation/state";
 import { createStore } from "../../../src/webview/platform/store";
 import { settled } from "../drafts/memory-storage";
-import { stubPage } from "./reader/stub-page";
+import { openPage } from "./page";
 
 describe("the library", () => {
   function open() {
@@ -74,7 +74,7 @@ describe("the history view", () => {
 
   it("restores the reader's choices, and saves them once in a frame", async () => {
     const frames: ((() => void) | undefined)[] = [];
-    stubPage({
+    openPage("", {
       requestAnimationFrame: (work: () => void) => frames.push(work),
       cancelAnimationFrame: (handle: number) => handle > 0 && (frames[handle - 1] = undefined),
     });

@@ -9,7 +9,7 @@ import { measurePhrases, measureStop } from "../../../../src/webview/scenes/meas
 import { lastBlockIn, passagesIn } from "../../../../src/webview/scenes/passages";
 import { SceneFollower } from "../../../../src/webview/scenes/scene-follower";
 import type { StageProps } from "../../../../src/webview/stage/showing";
-import { openPage } from "./html-page";
+import { openPage } from "../page";
 
 const answer = (choice: number, mark = "") =>
   `<li data-choice="${choice}" ${mark}><button id="answer${choice}"></button><p hidden><b></b></p></li>`;
@@ -110,7 +110,7 @@ function guide(scrollTop = 0) {
     },
   });
   Object.assign(page, { checkVisibility: () => true });
-  Object.assign(find(".body"), { clientWidth: 600 });
+  Object.defineProperty(find(".body"), "clientWidth", { value: 600 });
   const focused: string[] = [];
   for (const each of [".guide-stage", "#two"]) Object.assign(find(each), { focus: () => focused.push(each) });
   const drawn: StageProps[] = [];
@@ -257,7 +257,9 @@ it.each([
 
 it("shows the phrase that the keyboard reaches, and returns there from the stage on Escape", () => {
   const { fire, find, phrase, focused } = guide();
-  find("#two").toggleAttribute("focus-visible", true);
+  vi.spyOn(find("#two"), "matches").mockImplementation(function (this: Element, selector) {
+    return selector === ":focus-visible" || Element.prototype.matches.call(this, selector);
+  });
   fire("focusin", "#two");
   fire("keydown", "#play", { key: "a" });
   fire("keydown", "#cover", { key: "Escape" });

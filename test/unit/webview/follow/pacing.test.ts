@@ -8,7 +8,8 @@ import { PassagePacing } from "../../../../src/webview/scenes/passage-pacing";
 import { autoplayOf, litPhrase, openingState } from "../../../../src/webview/stage/paced-picture";
 import type { Showing } from "../../../../src/webview/stage/showing";
 import { usePacing } from "../../../../src/webview/stage/use-pacing";
-import { mountHook } from "../session/mount-hook";
+import { mountHook } from "../mount-hook";
+import { openPage } from "../page";
 import { blocksOf, passageFrom } from "./blocks";
 import { at } from "./followed-text";
 
@@ -97,7 +98,8 @@ function pacedClip(phrases: readonly object[] | undefined, cursor: Partial<Curso
   const lab = { presenter: { word: (node: string) => node.toLowerCase() } };
   const run = { model: { nodes: ["S1", "S2"] } };
   const playback = { clip: { ...clip, lab, run, staging: { phrases } }, status, windTo: status.dispatch };
-  const after = mountHook(() => usePacing(playback as never, text.pacing));
+  openPage();
+  const { after } = mountHook(() => usePacing(playback as never, text.pacing));
   const readTo = (phrase: number, isChosen = false) => after(() => text.pacing.place.dispatch({ phrase, isChosen }));
   return { ...text, status, after, readTo };
 }

@@ -16,8 +16,8 @@ import { useKeys } from "../../../../src/webview/meeting/use-keys";
 import { type Meeting, useMeeting } from "../../../../src/webview/meeting/use-meeting";
 import { createStore } from "../../../../src/webview/platform/store";
 import { DraftStore } from "../../../../src/wire/drafts/draft-store";
-import { mountHook } from "../reader/mount-hook";
-import { StubElement, stubPage } from "../reader/stub-page";
+import { mountHook } from "../mount-hook";
+import { openPage, statusText } from "../page";
 
 const opening = "meeting.problem";
 const recap = "meeting.general";
@@ -29,17 +29,12 @@ const questions: readonly AgendaQuestion[] = [
 const agenda = { questions, papers: [], minuted: [], members: ["Ann"], charts: [] } as unknown as Agenda;
 const holding = <Value>(value: Value) => createStore(value, (_, next: Value) => next);
 
-class Field extends StubElement {}
-const field = (id: string, value: string) => Object.assign(new Field(), { id, value });
-
 /** The stops are the opening, the three questions and the recap. */
 function lead(
   point = "",
   { shown = [] as readonly string[], isMinuted = false, isOnWebsite = false, asked = questions } = {},
 ) {
-  const { page, status } = stubPage({
-    HTMLTextAreaElement: Field,
-    HTMLSelectElement: Field,
+  const page = openPage(`<textarea id="meeting-line"></textarea>`, {
     getComputedStyle: () => ({ gridTemplateColumns: "1fr 1fr" }),
   });
   const entries: Record<string, MinutesEntry> = {};
@@ -68,7 +63,7 @@ function lead(
   const forward = () => after((meeting) => meeting.forward.act());
   const type = (text: string) => bottomLineOf(after((meeting) => bottomLineOf(meeting).setText(text)));
   const enter = (text: string) => after(type(text).act);
-  return { page, after, forward, type, enter, state, entries, status, actions };
+  return { page, after, forward, type, enter, state, entries, actions };
 }
 const placeOf = ({ isOverview, stop, progress }: Meeting): string =>
   isOverview ? `overview at ${stop.id}` : `${stop.id} ${progress.step}`;
@@ -249,10 +244,10 @@ it.each([
   ["mei", "Delete", false, "ben guide", "ben", "“Mei asks” is now a spare, after the recap."],
   [recap, "Delete", false, "mei ben guide", recap, ""],
 ])("at %s, %s (Shift: %s) leaves the order %j", (point, key, hasShift, order, selected, said) => {
-  const { after, status } = lead(point);
+  const { after } = lead(point);
   const { stops, stop } = after((meeting) => stopEditFor(meeting, key, hasShift)?.());
   const ids = stops.slice(1, -1).map(({ id }) => id);
-  expect([ids.join(" "), stop.id, status.textContent]).toEqual([order, selected, said]);
+  expect([ids.join(" "), stop.id, statusText()]).toEqual([order, selected, said]);
 });
 
 it.each([
@@ -299,12 +294,12 @@ it.each([
   type(text);
   let meeting = after();
   const line = mountHook(() => Line({ meeting }));
-  const target = field("meeting-line", text);
+  const target = Object.assign(page.find("textarea"), { value: text });
   const { ref } = line.after().props.children.find((child?: VNode) => child?.type === "textarea");
-  ref.current = Object.assign(target, { select() {} });
+  ref.current = target;
   for (const chord of keys.split(" ")) {
     const event = { key: chord.split("+").at(-1), shiftKey: chord.includes("Shift"), ctrlKey: chord.includes("Ctrl") };
-    meeting = after(() => page.fire("keydown", { ...event, target }));
+    meeting = after(() => page.fire("keydown", target, event));
     target.value = bottomLineOf(meeting).text;
     line.after();
   }
@@ -332,22 +327,22 @@ it.each([
 });
 
 describe("a key", () => {
-  const line = field("meeting-line", "");
-
   it.each([
     ["is taken in the empty line", {}, "empty"],
     ["does not find the line empty with Ctrl", { ctrlKey: true }, "other"],
     ["does not find the line empty with Cmd", { metaKey: true }, "other"],
-    ["does not find the line empty if it has text", { target: field("meeting-line", "a") }, "other"],
-    ["does not mistake another field for the line", { target: field("minutes", "") }, "other"],
+    ["does not find the line empty if it has text", { text: "a" }, "other"],
+    ["does not mistake another field for the line", { target: "#minutes" }, "other"],
     ["is left alone with Alt", { altKey: true }, undefined],
     ["is left to an input method", { isComposing: true }, undefined],
     ["is not handled twice", { defaultPrevented: true }, undefined],
-    ["is left to a simulation beside the meeting", { target: new StubElement(".simulation-beside") }, undefined],
-  ])("%s", (_, event, expected) => {
-    const { page } = stubPage({ HTMLTextAreaElement: Field });
+    ["is left to a simulation beside the meeting", { target: ".simulation-beside" }, undefined],
+  ])("%s", (_, { target = "#meeting-line", text = "", ...event }: { target?: string; text?: string }, expected) => {
+    const { fire } = openPage(
+      `<textarea id="meeting-line">${text}</textarea><textarea id="minutes"></textarea><div class="simulation-beside"></div>`,
+    );
     let seen: string | undefined;
     mountHook(() => useKeys((__, isLineEmpty) => () => (seen = isLineEmpty ? "empty" : "other")));
-    expect([page.fire("keydown", { target: line, ...event }), seen]).toEqual([expected !== undefined, expected]);
+    expect([fire("keydown", target, event), seen]).toEqual([expected !== undefined, expected]);
   });
 });

@@ -9,7 +9,7 @@ import { tableRows } from "../../../../src/webview/pages/planner/table-rows";
 import { createStore } from "../../../../src/webview/platform/store";
 import type { PlanDraft, PlannerSetup } from "../../../../src/wire/planner";
 import { settled } from "../../drafts/memory-storage";
-import { stubPage } from "../reader/stub-page";
+import { openPage, statusText } from "../page";
 
 const today = "2027-01-04";
 const blank = emptyPlan(today, "UTC");
@@ -30,7 +30,7 @@ const storing = (change: Partial<Plan> = {}) => ({ plan: { ...plan, ...change },
 const rename = (text: string) => ({ kind: "set", field: "title", text }) as const;
 
 /** The host answers with `answers`, which the test may change. */
-async function start(setup: Partial<PlannerSetup> = {}, browser = stubPage()) {
+async function start(setup: Partial<PlannerSetup> = {}, browser = openPage()) {
   const ready = { season: "winter", stored: { plan }, draftName: "winter", library: [], today, ...setup };
   const answers: Record<string, () => unknown> = { ready: () => ready, previewImport: () => setup.draft?.pending };
   const call = vi.fn(async (method: string, _: unknown) => answers[method]?.());
@@ -182,11 +182,11 @@ describe("adding papers", () => {
   const fog = { name: "", paper: paperOf("Fog") };
 
   it("leaves out those that are planned, and says so", async () => {
-    const { actions, titles, browser, state } = await start();
+    const { actions, titles, state } = await start();
     actions.addPapers([paperOf("Tides")]);
-    expect([browser.status.textContent, state().history]).toEqual(["Already on the schedule: Tides.", []]);
+    expect([statusText(), state().history]).toEqual(["Already on the schedule: Tides.", []]);
     actions.addPapers([paperOf("Fog"), paperOf("Ice")]);
-    expect([browser.status.textContent, titles()]).toEqual(["Added two papers.", ["Tides", "Gulls", "Fog", "Ice"]]);
+    expect([statusText(), titles()]).toEqual(["Added two papers.", ["Tides", "Gulls", "Fog", "Ice"]]);
   });
 
   it.each<[string, (actions: Actions) => unknown, string]>([
@@ -213,10 +213,10 @@ describe("adding papers", () => {
   });
 
   it("replaces a meeting's paper with the first of several", async () => {
-    const { actions, titles, browser } = await start();
+    const { actions, titles } = await start();
     actions.addPapers([paperOf("Fog"), paperOf("Ice")], { key: "Tides" });
     expect(titles()).toEqual(["Fog", "Gulls", "Ice"]);
-    expect(browser.status.textContent).toBe("Replaced Tides with Fog. Added one paper.");
+    expect(statusText()).toBe("Replaced Tides with Fog. Added one paper.");
   });
 
   it("attaches a PDF to a paper or to the book, without adding a meeting", async () => {
@@ -298,13 +298,13 @@ it.each([
   ["Monday", "https://example.org/", [["Monday"]], /^Copied for the chat: Monday$/, undefined],
 ])("copies the announcement %j for the website %j", async (text, site, copied, said, panel) => {
   const writeText = vi.fn();
-  const browser = stubPage({ navigator: { clipboard: { writeText } } });
+  const browser = openPage("", { navigator: { clipboard: { writeText } } });
   const { actions, answers, state } = await start({ stored: storing({ site }) }, browser);
   answers["announcement"] = () => ({ text });
   actions.copyAnnouncement();
   await settled();
   expect([writeText.mock.calls, state().panel]).toEqual([copied, panel]);
-  expect(browser.status.textContent).toMatch(said);
+  expect(statusText()).toMatch(said);
 });
 
 describe("the table's rows", () => {

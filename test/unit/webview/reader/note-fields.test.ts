@@ -9,12 +9,12 @@ import { trackShortcutSelection } from "../../../../src/webview/notes/shortcut-s
 import { enableUndoKeys } from "../../../../src/webview/notes/undo-keys";
 import { useAutosave } from "../../../../src/webview/notes/use-autosave";
 import type { Note } from "../../../../src/wire/note";
-import { mountHook } from "./mount-hook";
-import { StubElement, stubPage } from "./stub-page";
+import { mountHook } from "../mount-hook";
+import { openPage, statusText } from "../page";
 
 /** Brackets mark the selection, before and after. */
 function typed(marked: string, handle: typeof continueList, event: object): string {
-  stubPage({ navigator: { platform: "Linux" } });
+  openPage("", { navigator: { platform: "Linux" } });
   const area = {
     value: marked.replace(/[[\]]/g, ""),
     selectionStart: marked.indexOf("["),
@@ -63,8 +63,6 @@ it("a picture is pasted unless it comes with text", () => {
 });
 
 describe("a field saves itself", () => {
-  class Checkbox extends StubElement {}
-
   it.each([
     ["on a click elsewhere", "type press click", 1],
     ["only once", "type press click click", 1],
@@ -86,24 +84,26 @@ describe("a field saves itself", () => {
     ["not after it has gone", "type unmount tab", 0],
   ])("%s", (_, steps, saves) => {
     let selection: object = { isCollapsed: true };
-    const { page } = stubPage({ HTMLInputElement: Checkbox, getSelection: () => selection });
-    const root = Object.assign(new StubElement(), { checkVisibility: (): boolean => true });
-    const control = new StubElement();
-    const field = { hasDraft: true, save: vi.fn(), controls: { current: control as never } };
-    const { unmount } = mountHook(() => useAutosave({ current: root as never }, field));
+    const { page, find, fire } = openPage(`<form></form><button></button><input type="checkbox">`, {
+      getSelection: () => selection,
+    });
+    const root = Object.assign(find("form"), { checkVisibility: (): boolean => true });
+    const control = find("button");
+    const field = { hasDraft: true, save: vi.fn(), controls: { current: control } };
+    const { unmount } = mountHook(() => useAutosave({ current: root }, field));
     const acts: Record<string, () => unknown> = {
-      type: () => page.fire("input", { target: root }),
-      focus: () => page.fire("focusin", { target: root }),
-      focusOut: () => page.fire("focusin"),
-      clickIn: () => page.fire("click", { target: root, detail: 1 }),
-      control: () => page.fire("click", { target: control, detail: 1 }),
-      press: () => page.fire("pointerdown"),
-      release: () => page.fire("pointerup"),
-      checkbox: () => page.fire("pointerup", { target: new Checkbox() }),
-      click: () => page.fire("click", { detail: 1 }),
-      keyClick: () => page.fire("click", { detail: 0 }),
-      tab: () => page.fire("keyup", { key: "Tab" }),
-      key: () => page.fire("keyup", { key: "Alt" }),
+      type: () => fire("input", root),
+      focus: () => fire("focusin", root),
+      focusOut: () => fire("focusin"),
+      clickIn: () => fire("click", root, { detail: 1 }),
+      control: () => fire("click", control, { detail: 1 }),
+      press: () => fire("pointerdown"),
+      release: () => fire("pointerup"),
+      checkbox: () => fire("pointerup", "input"),
+      click: () => fire("click", "body", { detail: 1 }),
+      keyClick: () => fire("click", "body", { detail: 0 }),
+      tab: () => fire("keyup", "body", { key: "Tab" }),
+      key: () => fire("keyup", "body", { key: "Alt" }),
       selectOut: () => (selection = { isCollapsed: false, anchorNode: page }),
       selectIn: () => (selection = { isCollapsed: false, anchorNode: root }),
       noDraft: () => (field.hasDraft = false),
@@ -118,15 +118,15 @@ describe("a field saves itself", () => {
 it.each([
   ["undoes a change to a note", {}, true, true, [["Undo"]]],
   ["redoes it with Shift", { shiftKey: true }, true, true, [["Redo"]]],
-  ["is left to a text field", { target: new StubElement("textarea") }, true, true, []],
+  ["is left to a text field", { target: "textarea" }, true, true, []],
   ["is left alone if there is nothing to undo", {}, false, true, []],
   ["is left to the text that is active", {}, true, false, []],
   ["needs Ctrl", { ctrlKey: false }, true, true, []],
-])("Ctrl+Z %s", (_, event, can, isActive, calls) => {
-  const { page } = stubPage();
+])("Ctrl+Z %s", (_, { target, ...event }: { target?: string }, can, isActive, calls) => {
+  const { fire } = openPage("<textarea></textarea>");
   const step = vi.fn();
   enableUndoKeys({ can: () => can, step } as never, () => isActive);
-  const isTaken = page.fire("keydown", { key: "z", ctrlKey: true, ...event });
+  const isTaken = fire("keydown", target, { key: "z", ctrlKey: true, ...event });
   expect([isTaken, step.mock.calls]).toEqual([calls.length > 0, calls]);
 });
 
@@ -148,10 +148,10 @@ describe("a note's command, arriving after the selection has changed", () => {
       getRangeAt: () => ({ cloneRange: () => rangeOf(words) }),
       setBaseAndExtent: (start: string) => (words = start),
     };
-    const { page } = stubPage({ getSelection: () => selection });
+    const { fire } = openPage("", { getSelection: () => selection });
     const run = trackShortcutSelection();
     for (const key of keys.split(" "))
-      page.fire("keydown", { key: key.at(-1), ctrlKey: key.startsWith("Ctrl"), metaKey: key.startsWith("Cmd") });
+      fire("keydown", "body", { key: key.at(-1), ctrlKey: key.startsWith("Ctrl"), metaKey: key.startsWith("Cmd") });
     const seen: string[] = [];
     words = "later";
     run(kind, () => seen.push(words));
@@ -176,10 +176,10 @@ describe("selecting a guide's text by keyboard", () => {
         selection.isCollapsed = false;
       },
     };
-    const { page } = stubPage({ getSelection: () => selection });
-    enableKeyboardSelection(() => page.body as never);
-    const press = (key: string, rest: object = {}) =>
-      page.fire("keydown", { key, ...rest }) && steps.splice(0).join(", ");
+    const { page, fire } = openPage("<textarea></textarea>", { getSelection: () => selection });
+    enableKeyboardSelection(() => page);
+    const press = (key: string, rest: object = {}, target = "body") =>
+      fire("keydown", target, { key, ...rest }) && steps.splice(0).join(", ");
     return { press, selection };
   }
   const shiftKey = true;
@@ -198,19 +198,19 @@ describe("selecting a guide's text by keyboard", () => {
   it("leaves shortcuts, controls and a selection by mouse alone", () => {
     const { press, selection } = start();
     const held = ["ctrlKey", "metaKey", "altKey", "defaultPrevented"].map((name) => ({ [name]: true }));
-    for (const other of [...held, { target: new StubElement("textarea") }])
-      expect(press("ArrowDown", { shiftKey, ...other })).toBe(false);
+    for (const other of held) expect(press("ArrowDown", { shiftKey, ...other })).toBe(false);
+    expect(press("ArrowDown", { shiftKey }, "textarea")).toBe(false);
     selection.isCollapsed = false;
     expect(press("ArrowDown", { shiftKey })).toBe(false);
   });
 });
 
 it("says once of each note that it has moved, even after a reload", () => {
-  const { status } = stubPage();
+  const { page } = openPage();
   const said = (notice: MovedNotesNotice, ...ids: string[]) => {
-    status.textContent = "";
+    page.replaceChildren();
     notice.announce(ids);
-    return /\S+ notes? now/.exec(status.textContent)?.[0];
+    return /\S+ notes? now/.exec(statusText())?.[0];
   };
   const notice = new MovedNotesNotice();
   expect([said(notice, "a", "b"), said(notice, "b")]).toEqual(["2 notes now", undefined]);

@@ -10,7 +10,7 @@ import { sectionCitations } from "../../../../src/webview/pdf/notes/section-note
 import { TextLayerMap } from "../../../../src/webview/pdf/notes/text-layer-map";
 import type { Note } from "../../../../src/wire/note";
 import { piece, rows } from "../../../papers/pieces";
-import { stubPage } from "./stub-page";
+import { openPage } from "../page";
 
 const heading = (text: string, y: number, depth = 2) => ({ ...piece(text, 54, y, 14), heading: depth });
 const pages = [
@@ -129,7 +129,7 @@ describe("in another version of the PDF", () => {
   const lostArea = { reading: "p", page: "12", quotation: "", area: areaBelow(300), version: "old" };
   const notesOf = (...citations: readonly Citation[]) =>
     citations.map((citation, at) => ({ id: `${at}`, citation }) as Note);
-  const stubIdlePage = () => stubPage({ requestIdleCallback: (work: () => void) => work() });
+  const stubIdlePage = () => openPage("", { requestIdleCallback: (work: () => void) => work() });
 
   it("a passage knows that it comes from another file", () =>
     expect([old, open()].map(({ version }) => version.locationOf(kept))).toMatchObject([
@@ -186,14 +186,14 @@ describe("the rendered pages", () => {
     }
   }
   function rendered(...numbers: readonly number[]) {
-    const { page } = stubPage({ Text: Word, StaticRange: Object });
+    openPage("", { Text: Word, StaticRange: Object });
     let end = 0;
     const range = {
       selectNodeContents() {},
       setEnd: (_: Word, at: number) => (end = at),
       toString: () => "x".repeat(end),
     };
-    Object.assign(page, { createRange: () => range });
+    vi.stubGlobal("document", { createRange: () => range });
     const map = new TextLayerMap(passages);
     const words = pages.map((pieces) => pieces.map((each) => new Word(each.text)));
     const elements = words.map((own) => ({ isConnected: true, contains: (word: Word) => own.includes(word) }));

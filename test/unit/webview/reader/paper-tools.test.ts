@@ -7,44 +7,46 @@ import { PaperSelection } from "../../../../src/webview/pdf/notes/paper-selectio
 import { SpokenOrder } from "../../../../src/webview/pdf/notes/spoken-order";
 import { usualWhoseNotes, whoseNotesItems } from "../../../../src/webview/pdf/notes/whose-notes";
 import { rows } from "../../../papers/pieces";
-import { Rect, StubElement, stubPage } from "./stub-page";
+import { openPage, statusText } from "../page";
 
 describe("the area tool", () => {
-  function start(initial?: Rect) {
-    const { page, status } = stubPage();
-    const pages = Object.assign(new StubElement(), {
+  function start(initial?: readonly number[]) {
+    const { page, find, fire } = openPage(`<main tabindex="-1"><div class="page"></div></main>`);
+    const pages = Object.assign(find("main"), {
       scrollLeft: 5,
       scrollTop: 50,
-      getBoundingClientRect: () => new Rect(20, 30, 400, 600),
+      getBoundingClientRect: () => new DOMRect(20, 30, 400, 600),
       setPointerCapture() {},
     });
-    const areaAt = ({ left, top, right, bottom }: Rect) => left >= 0 && { page: 2, area: { left, top, right, bottom } };
+    const areaAt = ({ left, top, right, bottom }: DOMRect) =>
+      left >= 0 && { page: 2, area: { left, top, right, bottom } };
     const stop = new AbortController();
     const done = vi.fn();
-    selectArea(pages as never, { map: { areaAt } } as never, initial as never, stop.signal, done);
-    const frame = page.body.children[0]!;
-    const press = (key: string, shiftKey = false, target = frame) => page.fire("keydown", { key, shiftKey, target });
-    const drag = ([clientX, clientY, x, y]: readonly number[], target = new StubElement(".page"), button = 0): void => {
-      (target.parent ?? pages).fire("pointerdown", { button, target, clientX, clientY });
-      pages.fire("pointermove", { clientX: x, clientY: y });
-      pages.fire("pointerup");
+    selectArea(pages, { map: { areaAt } } as never, initial && new DOMRect(...initial), stop.signal, done);
+    const frame = page.children[1] as HTMLElement;
+    const press = (key: string, shiftKey = false, target: Element = frame) =>
+      fire("keydown", target, { key, shiftKey });
+    const drag = ([clientX, clientY, x, y]: readonly number[], target = ".page", button = 0): void => {
+      fire("pointerdown", target, { button, clientX, clientY });
+      fire("pointermove", pages, { clientX: x, clientY: y });
+      fire("pointerup", pages);
     };
-    const box = () => ["left", "top", "width", "height"].map((name) => Number.parseFloat(frame.style[name]!));
-    return { page, status, pages, frame, stop, done, press, drag, box };
+    const box = () => (["left", "top", "width", "height"] as const).map((name) => Number.parseFloat(frame.style[name]));
+    return { fire, pages, frame, stop, done, press, drag, box };
   }
-  const saved = new Rect(100, 200, 60, 20);
+  const saved = [100, 200, 60, 20];
   const marked = (left: number, top: number, right: number, bottom: number) => [
     [{ kind: "area", page: 2, area: { left, top, right, bottom } }],
   ];
 
   it("starts with a focused frame in the middle of the pages, and leaves nothing behind", () => {
-    const { page, pages, status, frame, box, stop, press } = start();
-    expect([box(), frame.children, [...pages.classes]]).toEqual([[120, 230, 200, 150], [], ["selecting-area"]]);
-    expect(page.activeElement).toBe(frame);
-    expect(status.textContent).toMatch(/^Drag over/);
+    const { pages, frame, box, stop, press } = start();
+    expect([box(), frame.children.length, pages.className]).toEqual([[120, 230, 200, 150], 0, "selecting-area"]);
+    expect(document.activeElement).toBe(frame);
+    expect(statusText()).toMatch(/^Drag over/);
     stop.abort();
-    expect([page.body.children, pages.classes.size, press("Escape")]).toEqual([[], 0, false]);
-    expect(page.activeElement).toBe(pages);
+    expect([frame.isConnected, pages.className, press("Escape", false, pages)]).toEqual([false, "", false]);
+    expect(document.activeElement).toBe(pages);
   });
 
   it.each([
@@ -55,17 +57,18 @@ describe("the area tool", () => {
     ["too flat", [10, 20, 50, 27], []],
     ["off the page", [10, 20, -50, 80], []],
   ])("marks what a drag encloses, if anything: %s", (_, path, calls) => {
-    const { drag, done, pages, frame } = start();
+    const { drag, done, fire, pages, frame } = start();
+    const atRest = frame.className;
     drag(path);
-    pages.fire("pointermove", { clientX: 300, clientY: 300 });
-    pages.fire("pointerup");
-    expect([done.mock.calls, frame.classes.size]).toEqual([calls, 0]);
+    fire("pointermove", pages, { clientX: 300, clientY: 300 });
+    fire("pointerup", pages);
+    expect([done.mock.calls, frame.className]).toEqual([calls, atRest]);
   });
 
   it("ignores a drag with another button, or from beside the pages", () => {
     const { drag, done } = start();
     drag([10, 20, 50, 80], undefined, 2);
-    drag([10, 20, 50, 80], new StubElement());
+    drag([10, 20, 50, 80], "main");
     expect(done).not.toHaveBeenCalled();
   });
 
@@ -75,9 +78,8 @@ describe("the area tool", () => {
     ["top left", marked(110, 190, 160, 220)],
     ["bottom", marked(100, 190, 160, 200)],
   ])("moves only the edges of the %s handle", (edges, calls) => {
-    const { frame, drag, done } = start(saved);
-    const handle = frame.children.find(({ dataset }) => dataset["edges"] === edges)!;
-    drag([0, 0, 110, 190], Object.assign(handle, { selector: "[data-edges]" }));
+    const { drag, done } = start(saved);
+    drag([0, 0, 110, 190], `[data-edges="${edges}"]`);
     expect(done.mock.calls).toEqual(calls);
   });
 
@@ -106,9 +108,9 @@ describe("the area tool", () => {
     ["moves a saved area with its page", saved, [90, 170, 60, 20]],
     ["leaves a new frame where it is", undefined, [120, 230, 200, 150]],
   ])("%s while the reader scrolls", (_, initial, expected) => {
-    const { pages, box } = start(initial);
-    Object.assign(pages, { scrollLeft: 8, scrollTop: 60 }).fire("scroll");
-    Object.assign(pages, { scrollLeft: 15, scrollTop: 80 }).fire("scroll");
+    const { pages, box, fire } = start(initial);
+    fire("scroll", Object.assign(pages, { scrollLeft: 8, scrollTop: 60 }));
+    fire("scroll", Object.assign(pages, { scrollLeft: 15, scrollTop: 80 }));
     expect(box()).toEqual(expected);
   });
 });
@@ -127,8 +129,9 @@ describe("selecting a paper's text by keyboard", () => {
       setBaseAndExtent: (_: unknown, from: number, __: unknown, to: number) => ([start, end] = [from, to]),
       removeAllRanges: () => (end = start),
     };
-    const { page } = stubPage({ getSelection: () => selection });
-    page.querySelector = () => (hasToolbar ? new StubElement() : null);
+    const { page } = openPage(`<p class="selection-bar" ${hasToolbar ? "" : "hidden"}><button></button></p>`, {
+      getSelection: () => selection,
+    });
     const layers = {
       passages: { paper },
       exactSpan: (span: unknown) => span,
@@ -138,7 +141,7 @@ describe("selecting a paper's text by keyboard", () => {
     };
     const event = { key: keys.replace("Shift+", ""), shiftKey: keys.startsWith("Shift+") };
     const isTaken = new PaperSelection({} as never, () => layers as never).handleKey(event as never, () => 1);
-    return [isTaken, page.activeElement ? "the toolbar" : paper.text.slice(start, end)];
+    return [isTaken, document.activeElement !== page ? "the toolbar" : paper.text.slice(start, end)];
   }
 
   it.each([
@@ -183,7 +186,7 @@ describe("cards in one column", () => {
   }
   /** Each card's gap opens at the height that its id names. */
   function place(...cards: readonly InlineCard[]) {
-    stubPage({ innerHeight: 500 });
+    openPage("", { innerHeight: 500 });
     const map = {
       position: (_: number, __: number, top = 0) => ({ left: 100, right: 600, top }),
       gapTop: (_: number, id: string) => Number(id),
@@ -217,10 +220,10 @@ describe("cards in one column", () => {
 });
 
 it("a screen reader meets each card after its paragraph, and after the PDF's own annotations", () => {
-  const [one, other] = [new StubElement(), new StubElement()];
-  one.setAttribute("aria-owns", "link");
+  const { find } = openPage(`<span aria-owns="link"></span><span></span>`);
+  const [one, other] = [find("span"), find("span + span")];
   const order = new SpokenOrder();
-  const owned = (owners: Record<string, StubElement>) => {
+  const owned = (owners: Record<string, Element>) => {
     order.set(new Map(Object.entries(owners)) as never);
     return [one.getAttribute("aria-owns"), other.getAttribute("aria-owns"), other.role];
   };
@@ -249,7 +252,7 @@ describe("the menu of whose notes are shown", () => {
   );
 
   it("remembers any choice but None, and hides nobody by a choice on a paper without others' notes", () => {
-    stubPage();
+    openPage();
     expect(menu([undefined], "none", "Mine").chosen).toBe("everyone");
     expect([menu(["mei"], "everyone", "Mine").chosen, usualWhoseNotes()]).toEqual(["mine", "mine"]);
     expect([menu(["mei"], "mine", "None").chosen, usualWhoseNotes()]).toEqual(["none", "mine"]);

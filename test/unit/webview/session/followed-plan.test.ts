@@ -1,12 +1,13 @@
 // Which section or remark has the pane while the reader scrolls a PDF, and where the PDF goes when the step changes.
 import { useState } from "preact/hooks";
-import { describe, expect, it, vi } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import type { PaperLine } from "../../../../src/reading/papers/lines";
 import type { PathReading, ReadStep } from "../../../../src/reading/path/path";
 import type { PaperController } from "../../../../src/webview/pdf/paper-controller";
 import type { NumberedRemark } from "../../../../src/webview/pdf/remarks/shown-remarks";
 import { useFollowedPlan } from "../../../../src/webview/session/paper/use-followed-plan";
-import { mountHook } from "./mount-hook";
+import { mountHook } from "../mount-hook";
+import { openPage } from "../page";
 
 const headings: Readonly<Record<number, string>> = {
   0: "Boats",
@@ -74,27 +75,25 @@ function open(options: Partial<typeof defaults> = {}) {
       scrollToLine: (to: number) => (scroller.scrollTop = 20 * to),
     },
   } as unknown as PaperController;
-  const body = { closest: () => null };
-  const document = { body, activeElement: body, hasFocus: () => true };
-  const after = mountHook(
-    () => {
-      const [at, goTo] = useState(step);
-      const current = steps.find(({ id }) => id === at)!;
-      return {
-        ...useFollowedPlan(paper, { steps, hasWrittenPlan } as unknown as PathReading, current, goTo, placed),
-        at,
-        goTo,
-      };
-    },
-    { document, Element: EventTarget },
-  );
+  openPage(`<button></button><p class="notes-slot note"><textarea></textarea></p>`);
+  const hasFocus = vi.spyOn(document, "hasFocus").mockReturnValue(true);
+  onTestFinished(() => hasFocus.mockRestore());
+  const { after } = mountHook(() => {
+    const [at, goTo] = useState(step);
+    const current = steps.find(({ id }) => id === at)!;
+    return {
+      ...useFollowedPlan(paper, { steps, hasWrittenPlan } as unknown as PathReading, current, goTo, placed),
+      at,
+      goTo,
+    };
+  });
   const scrollTo = (to: number) =>
     after(({ scrolled }) => {
       scroller.scrollTop = 20 * to;
       scrolled();
     });
   const findText = () => after(() => (state.content = content));
-  return { after, scrollTo, topLine, findText, scroller, state, document, focus, saveOpenNotes };
+  return { after, scrollTo, topLine, findText, scroller, state, focus, saveOpenNotes };
 }
 
 describe.each([
@@ -196,13 +195,14 @@ it("goes to a step that the reader asks for, saves their open notes and drops th
 });
 
 it.each([
-  ["a button", {}, true, 1],
-  ["a note", { closest: () => ({}) }, true, 0],
-  ["another window", {}, false, 0],
+  ["a button", "button", true, 1],
+  ["a note", "textarea", true, 0],
+  ["another window", "button", false, 0],
 ])("at a new step, gives the pages the focus from %s only if nothing is lost", (_, element, hasFocus, count) => {
-  const { after, document, focus } = open();
+  const { after, focus } = open();
   expect(focus).toHaveBeenCalledOnce();
-  Object.assign(document, { activeElement: { closest: () => null, ...element }, hasFocus: () => hasFocus });
+  document.querySelector<HTMLElement>(element)!.focus();
+  vi.mocked(document.hasFocus).mockReturnValue(hasFocus);
   after(({ goTo }) => goTo("Design"));
   expect(focus).toHaveBeenCalledTimes(1 + count);
 });

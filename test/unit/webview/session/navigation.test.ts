@@ -11,7 +11,7 @@ import { createNavigation } from "../../../../src/webview/pages/session/navigati
 import type { SavedState } from "../../../../src/webview/pages/session/saved-state";
 import { initialState, type SessionContent, update } from "../../../../src/webview/pages/session/state";
 import { createStore } from "../../../../src/webview/platform/store";
-import { openPage } from "../follow/html-page";
+import { openPage } from "../page";
 
 const reading = (id: string, isOption: boolean, depths: readonly string[]) => ({
   id,

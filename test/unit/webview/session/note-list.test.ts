@@ -1,7 +1,8 @@
 // Which notes of a long list are rendered, and when the list scrolls along with the paper.
 import { expect, it } from "vitest";
 import { useListWindow } from "../../../../src/webview/session/paper/use-list-window";
-import { mountHook } from "./mount-hook";
+import { mountHook } from "../mount-hook";
+import { openPage } from "../page";
 
 const ids = Array.from({ length: 200 }, (_, at) => `n${at}`);
 
@@ -18,22 +19,18 @@ function list(index: number, { hasFocus = false, latest = "" } = {}) {
       return { closest: () => ({ scrollIntoView }) };
     },
   };
-  const document = Object.assign(new EventTarget(), { activeElement: {} });
-  const after = mountHook(() => useListWindow({ current: root as unknown as HTMLElement }, ids, position), {
-    document,
-    CSS: { escape: String },
+  const { fire } = openPage(`<div class="notes-slot"><p data-note="n7"><button></button></p></div>`, {
     requestAnimationFrame: (draw: () => void) => draw(),
     cancelAnimationFrame: () => {},
   });
+  const { after } = mountHook(() => useListWindow({ current: root as unknown as HTMLElement }, ids, position));
   const move = (change: Partial<typeof position>): string => {
     const { start, end } = after(() => Object.assign(position, change));
     return `${start}-${end}`;
   };
   const input = (type: string, isInList: boolean) =>
-    after(() =>
-      document.dispatchEvent(Object.assign(new Event(type), { composedPath: () => (isInList ? [root] : []) })),
-    );
-  return { after, move, input, scrolls, typing, document };
+    after(() => fire(type, "body", { composedPath: () => (isInList ? [root] : []) }));
+  return { after, move, input, scrolls, typing };
 }
 
 it("renders fifty notes, and others once the page's note is within ten of their end or before them", () => {
@@ -48,10 +45,9 @@ it("adds fifty notes at either end on request", () => {
 });
 
 it("puts the page's note at the top, and brings a new or focused note into view", () => {
-  const { move, input, scrolls, document } = list(0, { latest: "n9" });
+  const { after, move, scrolls } = list(0, { latest: "n9" });
   for (const change of [{ index: 1 }, { latest: "n0" }, { latest: "filtered out" }]) move(change);
-  document.activeElement = { closest: () => ({ dataset: { note: "n7" } }) };
-  input("focusin", false);
+  after(() => document.querySelector("button")!.focus());
   expect(scrolls).toEqual(["top", "n1 start", "n0 nearest", "n7 nearest"]);
 });
 

@@ -10,7 +10,8 @@ import { hasLongLines } from "../../../../src/webview/session/paper/stored-layou
 import { useListCursor } from "../../../../src/webview/session/paper/use-list-cursor";
 import { usePaneLink } from "../../../../src/webview/session/paper/use-pane-link";
 import type { PaperProps } from "../../../../src/webview/session/step-props";
-import { mountHook } from "./mount-hook";
+import { mountHook } from "../mount-hook";
+import { openPage } from "../page";
 
 it.each([
   ["a chapter's first step", "3 3.1", 0, {}, "Opening · 5 of 10 min"],
@@ -54,7 +55,8 @@ function pressing(pressed: object) {
   const set = (change: object): void => void Object.assign(state, change);
   const scroller = new EventTarget();
   const paper = { state, actions: { set }, navigation: { visibleLines: () => view.visible }, elements: { scroller } };
-  const after = mountHook(() =>
+  openPage();
+  const { after } = mountHook(() =>
     usePaneLink({ paper, host: { pane }, progress: view } as unknown as PaperProps, view.shown),
   );
   after(() => set({ pressed }));
@@ -103,7 +105,8 @@ it("follows the commentary that stands in for a missing PDF, and returns to a pl
   });
   const items = [item(0, 500), item(1, 1000), item(1, 1500, "logs")];
   const moved = vi.fn();
-  const after = mountHook(() => useListCursor(["one", "two"], moved));
+  openPage();
+  const { after } = mountHook(() => useListCursor(["one", "two"], moved));
   after().text.current = Object.assign(scroller, {
     getBoundingClientRect: () => view,
     querySelectorAll: () => items,

@@ -53,7 +53,7 @@ function lead(
     setShown: (ids) => (state.proceedings = { ...state.proceedings, shown: ids }),
     fillWindow: vi.fn(),
     add: ({ text, by }, at) => {
-      drafts.put({ type: "point", key: text, text, by } as never);
+      void drafts.put({ type: "point", key: text, text, by } as never);
       if (at !== undefined) state.askedAt = { ...state.askedAt, [questionKey(text)]: at };
       return text;
     },
@@ -171,10 +171,10 @@ describe("a question from the floor", () => {
   it("appears once after it has been published, under the id that has its minutes", () => {
     const drafts = new DraftStore(async () => {});
     for (const [key, text] of Object.entries({ d1: "why three?", d2: "New?", ben: "Who voted?" }))
-      drafts.put({ type: "point", key, text, by: "" } as never);
+      void drafts.put({ type: "point", key, text, by: "" } as never);
     const ids = () => allQuestions(agenda, drafts).map(({ id }) => id);
     expect(ids()).toEqual(["mei", "ben", "guide", "d2"]);
-    drafts.put({ type: "minutes", key: "d1" } as never);
+    void drafts.put({ type: "minutes", key: "d1" } as never);
     expect(ids()).toEqual(["d1", "ben", "guide", "d2"]);
   });
 });

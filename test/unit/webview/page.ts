@@ -54,7 +54,7 @@ export function openPage(html = "", globals: Readonly<Record<string, unknown>> =
     vi.useRealTimers().unstubAllGlobals();
     window.localStorage.clear();
     for (const { target, spy } of listening) {
-      for (const call of spy.mock.calls) target.removeEventListener(...call);
+      for (const [type, listener, options] of spy.mock.calls) target.removeEventListener(type, listener, options);
       spy.mockRestore();
     }
   });

@@ -337,12 +337,19 @@ describe("a key", () => {
     ["is left to an input method", { isComposing: true }, undefined],
     ["is not handled twice", { defaultPrevented: true }, undefined],
     ["is left to a simulation beside the meeting", { target: ".simulation-beside" }, undefined],
-  ])("%s", (_, { target = "#meeting-line", text = "", ...event }: { target?: string; text?: string }, expected) => {
-    const { fire } = openPage(
-      `<textarea id="meeting-line">${text}</textarea><textarea id="minutes"></textarea><div class="simulation-beside"></div>`,
-    );
-    let seen: string | undefined;
-    mountHook(() => useKeys((__, isLineEmpty) => () => (seen = isLineEmpty ? "empty" : "other")));
-    expect([fire("keydown", target, event), seen]).toEqual([expected !== undefined, expected]);
-  });
+  ])(
+    "%s",
+    (
+      _,
+      { target = "#meeting-line", text = "", ...event }: { target?: string; text?: string; [field: string]: unknown },
+      expected,
+    ) => {
+      const { fire } = openPage(
+        `<textarea id="meeting-line">${text}</textarea><textarea id="minutes"></textarea><div class="simulation-beside"></div>`,
+      );
+      let seen: string | undefined;
+      mountHook(() => useKeys((__, isLineEmpty) => () => (seen = isLineEmpty ? "empty" : "other")));
+      expect([fire("keydown", target, event), seen]).toEqual([expected !== undefined, expected]);
+    },
+  );
 });

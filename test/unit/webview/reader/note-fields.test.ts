@@ -122,7 +122,7 @@ it.each([
   ["is left alone if there is nothing to undo", {}, false, true, []],
   ["is left to the text that is active", {}, true, false, []],
   ["needs Ctrl", { ctrlKey: false }, true, true, []],
-])("Ctrl+Z %s", (_, { target, ...event }: { target?: string }, can, isActive, calls) => {
+])("Ctrl+Z %s", (_, { target, ...event }: { target?: string; [field: string]: unknown }, can, isActive, calls) => {
   const { fire } = openPage("<textarea></textarea>");
   const step = vi.fn();
   enableUndoKeys({ can: () => can, step } as never, () => isActive);

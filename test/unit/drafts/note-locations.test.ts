@@ -2,8 +2,15 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import type { TextSpan } from "../../../src/reading/anchors/searchable-text";
+import { stepAnchor } from "../../../src/reading/model/anchor";
 import { highlightChange } from "../../../src/webview/notes/highlight-change";
-import { changeFromDraft, draftFromNote, draftLocation, emptyDraft } from "../../../src/webview/notes/note-drafts";
+import {
+  changeFromDraft,
+  draftFromNote,
+  draftLocation,
+  emptyDraft,
+  needsSaving,
+} from "../../../src/webview/notes/note-drafts";
 import {
   guideLocator,
   type NoteLocation,
@@ -12,7 +19,7 @@ import {
   quoteAt,
 } from "../../../src/webview/notes/note-location";
 import { citationAt, citedLocation } from "../../../src/webview/pdf/notes/citations";
-import { type Note, noteDraftSchema } from "../../../src/wire/note";
+import { type Note, noteChangeSchema, type NoteDraft, noteDraftSchema } from "../../../src/wire/note";
 
 const quote = { exact: "borrow memory", prefix: "may ", suffix: " from", start: 10 };
 const area = { left: 72, bottom: 480, right: 300, top: 700 };
@@ -37,6 +44,7 @@ const locations: readonly [NoteLocation, NoteLocator, draftTarget: object][] = [
   [{ kind: "session" }, guideLocator, {}],
   [{ kind: "point", point: "p.1" }, guideLocator, { point: "p.1" }],
   [{ kind: "section", section: "section-a" }, guideLocator, { section: "section-a" }],
+  [{ kind: "section", section: "section-2-phases" }, guideLocator, { section: "section-2-phases" }],
   [{ kind: "passage", quote, point: "p.1" }, guideLocator, { point: "p.1", quote }],
   [{ kind: "passage", quote, section: "section-a" }, guideLocator, { section: "section-a", quote }],
   [{ kind: "passage", quote, page: 7 }, paperLocator, { section: "7", quote }],
@@ -49,7 +57,31 @@ it.each(locations)("a draft at %j keeps its released format, and is saved there"
   expect([draft.target, draftLocation(draft)]).toEqual([{ session: "", ...target }, location]);
   const change = changeFromDraft(draft, [], locator);
   expect(change.kind === "add" && locator.locationOf(change.note)).toEqual(location);
+  expect(noteChangeSchema.parse(change)).toEqual(change);
 });
+
+it.each([
+  ["read:raft/5.2", { kind: "section", section: stepAnchor("read:raft/5.2") }],
+  ["q1", { kind: "session" }],
+])("a note that answers the step %s stands at %j", (answers, location) =>
+  expect(guideLocator.locationOf({ ...note, answers })).toEqual(location),
+);
+
+const around = { prefix: "may ", suffix: " from", start: 10 };
+const typedIn = { reading: "shares", page: "107", quotation: quote.exact };
+const onPassage = { session: "", quote };
+
+it.each<[string, Partial<NoteDraft>, boolean]>([
+  ["a highlight on a passage", { kind: "highlight", target: onPassage }, true],
+  ["a highlight on nothing", { kind: "highlight" }, false],
+  ["a note on a passage", { target: onPassage }, false],
+  ["a note with a blank citation", { citation: { ...typedIn, page: " ", quotation: " " } }, false],
+  ["a note on a passage that cites a paper", { target: onPassage, citation: typedIn }, true],
+  ["a note in a guide that cites a selected passage", { citation: { ...typedIn, around } }, true],
+  ["a note in a paper that cites only its own passage", { target: onPassage, citation: { ...typedIn, around } }, false],
+])("whether %s is saved without any text", (_, fields, isSaved) =>
+  expect(needsSaving({ ...emptyDraft("note", { kind: "session" }), ...fields })).toBe(isSaved),
+);
 
 it("drafts on different pages and areas have editors of their own", () => {
   const keys = [...locations.slice(-3).map(([location]) => location), { kind: "page", page: 8 } as const].map(
@@ -81,6 +113,24 @@ describe("editing a note with a citation", () => {
       base: { kind: "note", body: "A" },
     });
   });
+
+  it.each([
+    ["saves a corrected quotation", "borrow λ", true],
+    ["keeps the old quotation if the new one is blank", " ", false],
+  ])("on a paper's passage %s", (_, quotation, isSent) => {
+    const quoting = { ...note, citation: { ...typedIn, around } };
+    const draft = draftFromNote(quoting, paperLocator);
+    const citation = { ...draft.citation!, quotation };
+    expect(changeFromDraft({ ...draft, citation }, [quoting], paperLocator)).toEqual({
+      kind: "edit",
+      id: "n-1",
+      fields: { kind: "note", body: "A", audience: "personal", ...(isSent && { citation }) },
+      base: { kind: "note", body: "A", citation: quoting.citation },
+    });
+  });
+
+  it("in a paper leaves alone a quotation that was typed rather than selected", () =>
+    expect(draftFromNote({ ...note, citation: typedIn }, paperLocator).citation).toBeUndefined());
 
   it("in a guide keeps the citation, or removes it on request", () => {
     const draft = draftFromNote(cited, guideLocator);
@@ -127,6 +177,32 @@ describe("highlighting", () => {
     fc.assert(property, { numRuns: 500 });
   });
 
+  it("makes a new highlight, which the host accepts, of a passage that the page cannot find", () => {
+    const passage = { kind: "passage", quote, page: 7 } as const;
+    const notes = [{ note: { ...note, kind: "highlight" } as const, location: passageAt({ start: 0, end: 9 }) }];
+    const text = {
+      ...paperLocator,
+      notes,
+      passageAt,
+      spanOf: (at: NoteLocation) => (at === passage ? undefined : spanOf(at)),
+    };
+    expect(noteChangeSchema.parse(highlightChange(passage, undefined, text))).toMatchObject({
+      note: { kind: "highlight", citation: { page: "107", quotation: quote.exact } },
+    });
+  });
+
+  it("without a colour extends the highlight that comes first in the text", () => {
+    const notes = [
+      { note: { ...note, id: "n-late", kind: "highlight" }, location: passageAt({ start: 6, end: 9 }) },
+      {
+        note: { ...note, id: "n-early", kind: "highlight", colour: "pink" },
+        location: passageAt({ start: 1, end: 3 }),
+      },
+    ] as const;
+    const text = { ...guideLocator, notes, spanOf, passageAt };
+    expect(highlightChange(passageAt({ start: 2, end: 7 }), undefined, text)).toMatchObject({ id: "n-early" });
+  });
+
   type Existing = readonly [start: number, end: number, fields?: Partial<Note>];
 
   it.each<[string, readonly Existing[], string | undefined]>([
@@ -148,6 +224,7 @@ describe("highlighting", () => {
       "add cdefg",
     ],
     ["leaves a neighbour alone", [[0, 2]], "add cdefg"],
+    ["leaves the next neighbour alone too", [[7, 9]], "add cdefg"],
     ["leaves another colour alone", [[0, 3, { colour: "pink" }]], "add cdefg"],
     ["can mark part of a highlight of another colour", [[0, 9, { colour: "pink" }]], "add cdefg"],
     ["leaves another member's highlight alone", [[0, 3, { author: "member" }]], "add cdefg"],

@@ -1,12 +1,18 @@
 // What becomes of typed notes and answers when they are saved, cancelled or undone, and when that fails.
 import { describe, expect, it } from "vitest";
 import { summaryStep } from "../../../src/reading/model/note";
-import type { NoteChange } from "../../../src/reading/notes/note-change";
+import type { NoteChange, NoteFields } from "../../../src/reading/notes/note-change";
 import { describeChange } from "../../../src/webview/notes/change-messages";
-import { changeFromDraft, draftFromNote, needsSaving } from "../../../src/webview/notes/note-drafts";
-import { guideLocator } from "../../../src/webview/notes/note-location";
+import {
+  changeFromDraft,
+  draftFromNote,
+  draftLocation,
+  emptyDraft,
+  needsSaving,
+} from "../../../src/webview/notes/note-drafts";
+import { guideLocator, type NoteLocation } from "../../../src/webview/notes/note-location";
 import { NoteService } from "../../../src/webview/notes/note-service";
-import { visibleNotes } from "../../../src/webview/notes/notes-state";
+import { noNotes, updateNotes, visibleNotes } from "../../../src/webview/notes/notes-state";
 import { WrittenAnswer } from "../../../src/webview/session/written-answer";
 import { browserNotes } from "../../../src/webview/site/browser-notes";
 import type { Note, NoteDraft } from "../../../src/wire/note";
@@ -32,10 +38,14 @@ function setUp(...notes: readonly Note[]) {
   const open = () => {
     const drafts = openTab(storage);
     const said: string[] = [];
+    const sent: NoteChange[] = [];
     const service = new NoteService({
       drafts,
       announce: (text) => void said.push(text),
-      send: async ({ change }) => ({ note: saved.change(change) }),
+      send: async ({ change }) => {
+        sent.push(change);
+        return { note: saved.change(change) };
+      },
     });
     service.start(saved.all());
     const type = (text: string, draft = blank): string => {
@@ -45,7 +55,7 @@ function setUp(...notes: readonly Note[]) {
     };
     const answerTo = (ask = "Why?", linkedNote?: string) =>
       new WrittenAnswer(service, drafts, { session: "", step: "q1", ask, linkedNote });
-    return { service, said, type, answerTo, editors: () => service.state.editors.map(({ draft }) => draft.text) };
+    return { service, said, sent, type, answerTo, editors: () => service.state.editors.map(({ draft }) => draft.text) };
   };
   return { storage, disk, saved, open, bodies: () => saved.all().map(({ body }) => body), ...open() };
 }
@@ -57,6 +67,13 @@ describe("a note", () => {
     service.open(blank);
     expect([editors(), open().editors()]).toEqual([["Half"], ["Half"]]);
     service.cancel(blank.key);
+    expect(open().editors()).toEqual([]);
+  });
+
+  it("leaves no draft if what was typed is erased again", () => {
+    const { type, open } = setUp();
+    type("Half");
+    type("");
     expect(open().editors()).toEqual([]);
   });
 
@@ -118,6 +135,40 @@ describe("a note", () => {
     expect(open().editors()).toEqual(["Second", "First"]);
   });
 
+  it("that had no editor gets one if saving fails, and can be saved from there", async () => {
+    const { service, disk, saved, open } = setUp();
+    const highlight = { kind: "highlight", colour: "pink", body: "", target: { session: "", quote } } as const;
+    disk.setFull(true);
+    await service.submit({ kind: "add", note: { ...note, ...highlight } });
+    expect(service.state.editors).toMatchObject([{ failure: expect.stringContaining("full") }]);
+    disk.setFull(false);
+    open().service.saveAll();
+    await settled();
+    expect(saved.all()).toMatchObject([highlight]);
+  });
+
+  it.each([
+    ["leaves the reason to its editor", {}, "Not saved."],
+    ["says why, if its editor is out of sight", { isShown: () => false }, "The disk is full."],
+  ])("that cannot be saved %s", async (_, page, status) => {
+    const said: string[] = [];
+    const service = new NoteService({
+      drafts: openTab(new MemoryStorage()),
+      announce: (text) => void said.push(text),
+      send: () => Promise.reject(new Error("The disk is full.")),
+      ...page,
+    });
+    await service.submit({ kind: "add", note });
+    expect(said).toEqual([status]);
+  });
+
+  it("leaves no draft once it has been saved and ticked", async () => {
+    const { service, type, storage } = setUp();
+    const id = service.save(type("Whole"))!;
+    await service.submit({ kind: "edit", id, fields: { done: true } });
+    expect(storage.length).toBe(0);
+  });
+
   it("becomes a new note if it was deleted during editing", async () => {
     const { service, type, bodies } = setUp();
     service.save(type("Edited", draftFromNote(note, service.locator)));
@@ -127,6 +178,7 @@ describe("a note", () => {
 
   it.each<[string, Partial<Note>, number]>([
     ["is dropped if it has been saved", {}, 0],
+    ["is dropped if it has been saved with other white space around it", { body: `${note.body}\n` }, 0],
     ["stays if the saved text differs", { body: "Other" }, 1],
     ["stays if the same text is saved elsewhere", { target: { session: "", point: "p" } }, 1],
     ["stays if the same text is saved in a section", { target: { session: "", section: "s" } }, 1],
@@ -156,6 +208,53 @@ describe("a note", () => {
     expect([bodies(), service.undo.can("Redo")]).toEqual([[note.body], true]);
     await service.submit({ kind: "edit", id: note.id, fields: { done: true } });
     expect(service.undo.can("Redo")).toBe(false);
+  });
+});
+
+describe("one of several editors", () => {
+  const places: readonly NoteLocation[] = [
+    { kind: "session" },
+    { kind: "point", point: "p" },
+    { kind: "passage", quote, section: "section-a" },
+    { kind: "page", page: 7 },
+  ];
+
+  it.each([
+    ["cancel", []],
+    ["finish", ["point"]],
+  ] as const)("leaves the text and the place of the others alone on %s", async (end, expected) => {
+    const { service, type, open, bodies } = setUp();
+    const keys = places.map((place) => type(place.kind, emptyDraft("note", place)));
+    service[end](keys[1]!);
+    await settled();
+    expect(bodies()).toEqual(expected);
+    for (const { state } of [service, open().service])
+      expect(state.editors.map(({ draft }) => [draft.text, draftLocation(draft)])).toEqual(
+        places.toSpliced(1, 1).map((place) => [place.kind, place]),
+      );
+  });
+
+  it("ignores whatever arrives after it has closed", async () => {
+    const { service, type, editors, sent } = setUp();
+    type("Half");
+    service.edit("closed", { text: "Late" });
+    service.leaveList("list", "closed");
+    expect([service.save("closed"), service.finish("closed")]).toEqual([undefined, undefined]);
+    await settled();
+    expect([editors(), sent]).toEqual([["Half"], []]);
+  });
+
+  it.each([
+    ["is saved when the list that shows it goes", "second", ["Half"], []],
+    ["stays open when a list that it has left goes", "first", [], ["Half"]],
+  ])("%s", async (_, gone, notes, open) => {
+    const { service, editors, bodies } = setUp();
+    service.open(blank, "first");
+    service.edit(blank.key, { text: "Half" });
+    service.open(blank, "second");
+    service.leaveList(gone, blank.key);
+    await settled();
+    expect([bodies(), editors()]).toEqual([notes, open]);
   });
 });
 
@@ -219,6 +318,38 @@ describe("a change", () => {
     expect([bodies(), storage.length]).toEqual([[note.body], 0]);
   });
 
+  it("that was made before the notes had loaded is sent only once", async () => {
+    const { service, sent } = setUp();
+    const saving = service.submit({ kind: "add", note });
+    service.start([]);
+    await saving;
+    await settled();
+    expect(sent).toHaveLength(1);
+  });
+
+  it("that has been saved does not hide a later one from elsewhere", async () => {
+    const { service } = setUp(note);
+    await service.submit({ kind: "edit", id, fields: { body: "Mine" } });
+    service.receive([{ ...note, body: "Later" }]);
+    expect(visibleNotes(service.state)).toMatchObject([{ body: "Later" }]);
+  });
+
+  it.each<[string, NoteFields, Partial<Note>]>([
+    ["keeps the rendering of text that it leaves alone", { done: true }, { done: true }],
+    ["shows no body for blank text", { body: " ", citation }, { body: " ", citation, html: undefined }],
+    ["is not shown if it will be refused", { body: "" }, {}],
+  ])("that awaits confirmation %s", (_, fields, shown) => {
+    const rendered = { ...note, html: "<p>Why?</p>", modified: "2024-05-01T09:00:00Z" };
+    const state = { ...noNotes, notes: [rendered], pending: [{ kind: "edit", id, fields } as const] };
+    expect(visibleNotes(state)).toEqual([{ ...rendered, ...shown }]);
+  });
+
+  it("that adds a summary shows it once, even if the host has already sent it under its own id", () => {
+    const stored = { ...note, id: "n-summary-1", answers: summaryStep };
+    const event = { kind: "saved", change: { kind: "add", note }, note: stored } as const;
+    expect(updateNotes({ ...noNotes, notes: [stored] }, event).notes).toEqual([stored]);
+  });
+
   it("waits for the previous change to the same note", async () => {
     const saved = browserNotes("page", () => {}, new MemoryStorage());
     const service = new NoteService({
@@ -258,6 +389,66 @@ describe("sharing", () => {
     expect(saved.all()).toMatchObject([{ body: note.body, audience: "personal" }]);
   });
 
+  it("is never left to the host's default: a new note that names no audience is personal", async () => {
+    const { service, sent } = setUp();
+    await service.write({ kind: "add", note });
+    expect(sent).toEqual([{ kind: "add", note: { ...note, audience: "personal" } }]);
+  });
+
+  it("names the text that the reader saw, so that the host can tell if it has changed", async () => {
+    const { service, sent } = setUp(note);
+    service.setAudience(note, "group");
+    await settled();
+    expect(sent).toEqual([{ ...share, base: { kind: "note", body: note.body } }]);
+  });
+
+  it("is withdrawn without a question, even from a note with a hidden comment", async () => {
+    const shared: Note = { ...note, body: "Fine %%dull%%", audience: "group" };
+    const { service, saved } = setUp(shared);
+    service.setAudience(shared, "personal");
+    await settled();
+    expect(saved.all()).toMatchObject([{ audience: "personal" }]);
+  });
+
+  it.each<[string, Note, NoteChange, readonly string[]]>([
+    ["alone", note, share, ["personal: Old"]],
+    [
+      "with an edit",
+      note,
+      { ...share, fields: { body: "New", audience: "group" } },
+      ["personal: New", "personal: Old"],
+    ],
+    [
+      "with an edit to a summary",
+      summary,
+      { ...share, fields: { body: "New", audience: "group" } },
+      ["personal: New", "personal: Old"],
+    ],
+    [
+      "of a new summary",
+      { ...note, id: "n-other" },
+      { kind: "add", note: { ...summary, body: "New", audience: "group" } },
+      ["personal: New"],
+    ],
+  ])("%s is the first thing to be undone, and takes no text with it", async (_, before, change, expected) => {
+    const { service, saved } = setUp({ ...before, body: "Old", audience: "personal" });
+    await service.submit(change);
+    const states = [];
+    while (service.undo.can("Undo")) {
+      await service.undo.step("Undo");
+      const { audience, body } = saved.all().at(-1)!;
+      states.push(`${audience}: ${body}`);
+    }
+    expect(states).toEqual(expected);
+  });
+
+  it("a question says that it is on the agenda", () => {
+    const after = { ...note, kind: "question", audience: "group" } as const;
+    expect(describeChange({ change: share, before: note, after }).status).toBe(
+      "Question shared with the group. It is on the agenda.",
+    );
+  });
+
   it("is left alone when an edit to a shared note is undone", async () => {
     const { service, saved } = setUp({ ...note, audience: "group" });
     await service.submit({ kind: "edit", id, fields: { body: "New" } });
@@ -289,6 +480,27 @@ describe("sharing", () => {
       { id, fields: { audience: "group" }, base: { body: summary.body } },
     ]);
   });
+
+  it("a summary after editing it is undone and redone in two steps, each based on the text as it stands", async () => {
+    const edited = { ...summary, body: "New\n\nSecond" };
+    const shared: Note = { ...summary, id: "n-shared", body: "New", audience: "group" };
+    const sent: NoteChange[] = [];
+    const service = new NoteService({
+      drafts: openTab(new MemoryStorage()),
+      announce: () => {},
+      send: async ({ change }) => ({ note: [edited, shared, edited, summary, edited, shared][sent.push(change) - 1] }),
+    });
+    service.start([summary]);
+    await service.submit({ kind: "edit", id, fields: { body: edited.body } });
+    await service.submit(share);
+    for (const direction of ["Undo", "Undo", "Redo", "Redo"] as const) await service.undo.step(direction);
+    expect(sent.slice(2)).toMatchObject([
+      { id: shared.id, fields: { audience: "personal" }, base: { body: shared.body } },
+      { id, fields: { body: summary.body }, base: { body: edited.body } },
+      { id, fields: { body: edited.body }, base: { body: summary.body } },
+      { id, fields: { audience: "group" }, base: { body: edited.body } },
+    ]);
+  });
 });
 
 describe("an editor that is finished", () => {
@@ -317,10 +529,12 @@ describe("an editor that is finished", () => {
   });
 
   it("stays open if it holds only a quotation, and asks for the page", () => {
-    const { service, type, open } = setUp();
-    service.edit(type(""), { citation: { ...citation, page: "", quotation: "terms" } });
-    service.finish(blank.key);
-    expect([service.state.editors[0]?.problem, open().editors()]).toEqual([expect.stringContaining("page"), [""]]);
+    for (const page of ["", " "]) {
+      const { service, type, open } = setUp();
+      service.edit(type(""), { citation: { ...citation, page, quotation: "terms" } });
+      service.finish(blank.key);
+      expect([service.state.editors[0]?.problem, open().editors()]).toEqual([expect.stringContaining("page"), [""]]);
+    }
   });
 
   it.each<Partial<Note>>([
@@ -341,6 +555,46 @@ describe("an editor that is finished", () => {
     service.finish(type("New", draftFromNote({ ...note, kind: "todo", done: true, colour: "pink" }, service.locator)));
     await settled();
     expect(saved.all()).toMatchObject([{ body: "New", kind: "todo", done: true, colour: "pink" }]);
+  });
+});
+
+describe("Undo", () => {
+  const { id } = note;
+
+  it("does nothing before the first change, and neither does Redo", async () => {
+    const { service, said, sent } = setUp(note);
+    for (const direction of ["Undo", "Redo"] as const) {
+      expect(service.undo.can(direction)).toBe(false);
+      await service.undo.step(direction);
+    }
+    expect([said, sent]).toEqual([[], []]);
+  });
+
+  it("brings a note back after its deletion has been redone", async () => {
+    const { service, bodies } = setUp(note);
+    await service.submit({ kind: "delete", id });
+    for (const direction of ["Undo", "Redo", "Undo"] as const) await service.undo.step(direction);
+    expect(bodies()).toEqual([note.body]);
+  });
+
+  it("takes back a new summary, and Redo restores it", async () => {
+    const { service, bodies } = setUp();
+    await service.submit({ kind: "add", note: { ...note, answers: summaryStep } });
+    await service.undo.step("Undo");
+    expect(bodies()).toEqual([]);
+    await service.undo.step("Redo");
+    expect(bodies()).toEqual([note.body]);
+  });
+
+  it("says why it has failed, and still reaches an earlier deletion", async () => {
+    const { service, saved, said, bodies } = setUp(note, { ...note, id: "n-2", body: "Other" });
+    await service.submit({ kind: "delete", id });
+    await service.submit({ kind: "edit", id: "n-2", fields: { done: true } });
+    saved.change({ kind: "delete", id: "n-2" });
+    await service.undo.step("Undo");
+    expect(said.at(-1)).toBe("Could not undo ticking a note. This note no longer exists.");
+    await service.undo.step("Undo");
+    expect(bodies()).toEqual([note.body]);
   });
 });
 
@@ -378,6 +632,25 @@ describe("Undo, pressed while saves are in flight", () => {
     await settled();
     first.resolve();
     await undone;
+    expect(bodies()).toEqual(["typed", "n-first"]);
+  });
+
+  it("is offered in place of Redo", async () => {
+    const { undo, begin } = await withSlowHost();
+    await undo.step("Undo");
+    begin("n-first");
+    expect([undo.can("Undo"), undo.can("Redo")]).toEqual([true, false]);
+  });
+
+  it("spares an action that has just been saved if the last one then fails, even after a stray Redo", async () => {
+    const { undo, begin, bodies } = await withSlowHost();
+    const first = begin("n-first");
+    const second = begin("n-second");
+    first.resolve();
+    await settled();
+    const steps = [undo.step("Redo"), undo.step("Undo")];
+    second.reject(new Error("The disk is full."));
+    await Promise.all(steps);
     expect(bodies()).toEqual(["typed", "n-first"]);
   });
 

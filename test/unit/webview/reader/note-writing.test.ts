@@ -12,6 +12,8 @@ afterEach(() => pageGroup.dispatch(undefined));
 it.each([
   ["- a|", "- a\n- "],
   ["x\n  9. a|b", "x\n  9. a\n  10. b"],
+  ["19)  a|", "19)  a\n20)  "],
+  ["a - b|", undefined],
   ["- [x] a|", "- [x] a\n- [ ] "],
   ["- a\n- |", "- a\n\n"],
   ["|- a", undefined],
@@ -53,6 +55,15 @@ it.each([
   const draft = { ...draftFromNote({ ...note, audience: before }, guideLocator), text: "B" };
   const change = changeFromDraft(draft, [{ ...note, audience: now }], guideLocator);
   expect(change.kind === "edit" && change.fields.audience).toBe(audience);
+});
+
+it.each([
+  ["group", "personal"],
+  ["personal", "group"],
+] as const)("a draft of a %s note asks for %s if the reader chooses that", (before, audience) => {
+  const edited = { ...note, audience: before };
+  const draft = { ...draftFromNote(edited, guideLocator), audience };
+  expect(changeFromDraft(draft, [edited], guideLocator)).toMatchObject({ fields: { audience } });
 });
 
 it("a draft stays personal if it was begun before sharing, names no audience or is tagged", () => {

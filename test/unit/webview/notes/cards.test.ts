@@ -294,6 +294,15 @@ describe("Adjust", () => {
     ]);
   });
 
+  it("has handles only for a passage that is still in the text", async () => {
+    const { card } = await openGuide([{ on }, quoting("Nothing similar")]);
+    const hasHandles = (id: string): boolean => {
+      control("Edit", card(id)).focus();
+      return controlNames().includes("End of the passage");
+    };
+    expect(["n-1", "n-2"].map(hasHandles)).toEqual([true, false]);
+  });
+
   it("has no handles for another member's highlight, which a new one does not extend", async () => {
     const { view, passage, quoted } = await openGuide([{ on, kind: "highlight", author: "ada" }]);
     control("Open file").focus();

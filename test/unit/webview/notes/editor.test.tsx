@@ -166,6 +166,69 @@ describe("an editor", () => {
   });
 });
 
+describe("an editor among others", () => {
+  const leftOn = (point?: string): NoteDraft => ({
+    key: point ?? "session",
+    kind: "note",
+    target: { session: "", ...(point && { point }) },
+    text: "Half",
+  });
+
+  it("shows the readers of its own note, and removes no other", async () => {
+    const { click, card, stored } = await openGuide([{ audience: "group" }, { body: "Second" }], { group: {} });
+    await click("Edit", card("n-2"));
+    expect([card() !== null, control("Only me").checked]).toEqual([true, true]);
+    await click("Remove this note");
+    expect(stored()).toMatchObject([{ id: "n-1" }]);
+  });
+
+  it("keeps what is typed to itself", async () => {
+    const { fill, press, stored, drafts } = await openGuide([{}], { drafts: [leftOn("fog"), leftOn()] });
+    await fill("Mine #private", "Note on this session");
+    const editors = [...document.querySelectorAll(".note-editor")];
+    expect(editors.map((each) => [each.querySelector("textarea")?.value, /Private/.test(each.textContent)])).toEqual([
+      ["Half", false],
+      ["Mine #private", true],
+    ]);
+    await press("Escape");
+    expect([stored().map(({ body }) => body), drafts.all("note")]).toMatchObject([
+      ["Mine", "Mine #private"],
+      [leftOn("fog")],
+    ]);
+  });
+
+  it("is shown at once, even after eight notes and far from the view", async () => {
+    const theirs = Array.from({ length: 8 }, () => ({ author: "ada", target: { session: "", point: "fog" } }));
+    const { click, find } = await openGuide(theirs);
+    find("[data-point]").dataset["box"] = "5000 5100";
+    await click("Add note on point fog");
+    expect(focusedName()).toBe("Note on this point");
+  });
+
+  it("says why it cannot be saved, even beside a card", async () => {
+    const draft = { ...leftOn(), citation: { reading: "raft", page: "", quotation: "terms" } };
+    const { click } = await openGuide([{}], { drafts: [draft] });
+    await click("Done");
+    expect(textOf(".failure")).toContain("Enter the page");
+  });
+
+  it("does not interrupt typing when it fails, and is not saved again until the reader asks", async () => {
+    const { click, fill, disk, body, stored } = await openGuide();
+    await click("Add note on point fog");
+    await fill("Horns");
+    disk.setFull(true);
+    await click("Add note on this session");
+    expect([textOf(".unsaved-notes .banner"), focusedName()]).toEqual([
+      expect.stringContaining("full"),
+      "Note on this session",
+    ]);
+    disk.setFull(false);
+    await fill("Horns!", "Note on this point");
+    await click(body);
+    expect(stored()).toEqual([]);
+  });
+});
+
 describe("the field", () => {
   async function openField() {
     const completeLink = vi.fn(async (query: string) =>
@@ -181,7 +244,7 @@ describe("the field", () => {
     provide(document, { execCommand });
     await page.click("Add note on point fog");
     const choices = () => [...document.querySelectorAll("[role=option]")].map(({ textContent }) => textContent.trim());
-    return { ...page, inserted, choices, storePicture };
+    return { ...page, inserted, choices, completeLink, storePicture };
   }
 
   it.each([
@@ -252,6 +315,41 @@ describe("the field", () => {
     await fill("#le", "Note on this point");
     await press("Control+Enter");
     expect(stored().at(-1)?.body).toBe("#le");
+  });
+
+  it("drops suggestions that arrive after the link has changed, or after the focus has left", async () => {
+    const { fill, choices, completeLink } = await openField();
+    const replies: (() => void)[] = [];
+    const raft = { link: "[[Raft]]", label: "Raft", detail: "" };
+    completeLink.mockImplementation(() => new Promise((reply) => replies.push(() => reply([raft]))));
+    for (const text of ["[[R", "[[Ra"]) await fill(text);
+    await settle(replies[0]);
+    expect(choices()).toEqual([]);
+    await settle(() => field()?.blur());
+    await settle(replies[1]);
+    expect(choices()).toEqual([]);
+  });
+
+  it("says if a pasted picture has no note left to go into", async () => {
+    const { fire, press, storePicture } = await openField();
+    vi.stubGlobal("createImageBitmap", async () => ({ width: 1, height: 1 }));
+    provide(document.defaultView!.HTMLCanvasElement.prototype, {
+      getContext: () => ({ drawImage() {} }),
+      toBlob: (done: (blob: object) => void) => done({ arrayBuffer: async () => [] }),
+    });
+    let finishStoring = (): void => {};
+    storePicture.mockReturnValue(new Promise((resolve) => (finishStoring = () => resolve("a.png"))));
+    fire("paste", field()!, { clipboardData: { getData: () => "", files: [{ type: "image/png" }] } });
+    await press("Escape");
+    await settle(finishStoring);
+    expect(statusText()).toBe("The note was closed before its picture was saved. Paste it again.");
+  });
+
+  it("says on a website that it cannot hold a picture", async () => {
+    const { click, fire } = await openGuide([], { host: { fieldHost: fieldHostOf(undefined) } });
+    await click("Add note on point fog");
+    fire("paste", field()!, { clipboardData: { getData: () => "", files: [{ type: "image/png" }] } });
+    expect(statusText()).toBe("Notes on a website cannot hold pictures.");
   });
 
   it("has the keys for bold and lists", async () => {

@@ -1,6 +1,7 @@
 // The initial rendering of a note's card and editor.
 import { render } from "preact-render-to-string";
 import { afterEach, describe, expect, it } from "vitest";
+import { Icon, type IconName } from "../../../../src/views/icon";
 import { AudienceMenu, AudienceRow } from "../../../../src/webview/notes/note-audience";
 import { type NoteCardProps, NoteCard, truncate } from "../../../../src/webview/notes/note-card";
 import { NoteEditor } from "../../../../src/webview/notes/note-editor";
@@ -165,6 +166,26 @@ describe("a card's offers", () => {
     expect(said).toEqual(["pages differ", "may have changed", "not found"]);
   });
 
+  const picture = { ...changed, picture: "data:image/png;base64," };
+  it.each<[string, Partial<Note>, Partial<NoteCardProps>]>([
+    ["in a file that your group can read", { isExposed: true }, {}],
+    ["Your group can read this comment", { exposedComments: ["Bo is ill"] }, {}],
+    ["Your note on a passage", {}, { location: passage }],
+    ["Ben: Your note", { creator: "Ben" }, {}],
+    ["§ 2", {}, { place: "§ 2" }],
+    ["The area as it was", {}, { location: onPage(1, area, picture) }],
+    ["The same words stand here", {}, { location: passage, lost: { candidate: passage } }],
+  ])("include “%s” only where it applies", (words, changes, props) => {
+    expect(shown(changes, props)).toContain(words);
+    expect(shown({}, { location: onPage(1, area, changed) })).not.toContain(words);
+  });
+
+  it("can be reached by Tab even if there is no button among them", () => {
+    const isStop = (changes: Partial<Note>, openFile?: () => void) =>
+      /<article[^>]* tabindex="0"/i.test(shown(changes, { actions: { ...actions, openFile } }));
+    expect([isStop(theirs), isStop(theirs, nothing), isStop({})]).toEqual([true, false, false]);
+  });
+
   it("let only its writer tick a to-do or choose a colour", () => {
     expect([{}, theirs].map((each) => shown({ kind: "todo", ...each }, {}).includes("disabled"))).toEqual([
       false,
@@ -183,6 +204,16 @@ describe("a card's offers", () => {
     ]);
   });
 });
+
+function menuOf(changes: Partial<Note>, choose: (audience: string) => void = nothing) {
+  let items: readonly MenuItem[] = [];
+  const Probe = () => {
+    const menu = AudienceMenu({ note: { ...note, ...changes }, choose });
+    items = menu?.props.items ?? [];
+    return menu;
+  };
+  return { html: render(<Probe />), items };
+}
 
 describe("who can read a note", () => {
   afterEach(() => pageGroup.dispatch(undefined));
@@ -208,17 +239,69 @@ describe("who can read a note", () => {
     ["a shared note that is withheld out of caution", group, { ...shared, coveredBy: "passage" }, "Group, or Only me"],
   ])("is shown on the card of %s", (_, readers, changes, expected) => {
     pageGroup.dispatch(readers);
-    let items: readonly MenuItem[] = [];
-    const Probe = () => {
-      const menu = AudienceMenu({ note: { ...note, ...changes }, choose: nothing });
-      items = menu?.props.items ?? [];
-      return menu;
-    };
-    const lock = /Private/.exec(render(<Probe />))?.[0];
+    const { html, items } = menuOf(changes);
+    const lock = /Private/.exec(html)?.[0];
     const titles = items
       .toSorted((one, other) => Number(other.isCurrent) - Number(one.isCurrent))
       .map(({ title }) => title);
     expect(titles.join(", or ") || lock).toBe(expected);
+  });
+
+  it.each<[Partial<Note>, IconName]>([
+    [{}, "lock"],
+    [shared, "group"],
+    [{ ...shared, website: "internal" }, "group"],
+    [{ ...shared, website: "public" }, "globe"],
+  ])("is marked on the card of %j by a %s", (changes, name) => {
+    pageGroup.dispatch(published);
+    expect(menuOf(changes).html).toContain(render(<Icon name={name} />));
+  });
+
+  it.each<[string, Partial<Note>, RegExp]>([
+    ["a note", {}, /^Saved in the group’s folder.*cannot be taken back/],
+    ["a personal summary", { answers: "summary" }, /^Only its first section.*cannot be taken back/],
+    ["a shared summary", { ...shared, answers: "summary" }, /^Saved in the group’s folder/],
+  ])("is explained in the menu of %s", (_, changes, forGroup) => {
+    pageGroup.dispatch(group);
+    expect(menuOf(changes).items.map(({ small }) => small)).toEqual([
+      "Saved in your personal folder.",
+      expect.stringMatching(forGroup),
+    ]);
+  });
+
+  it("is changed only by the menu item that is not ticked", () => {
+    pageGroup.dispatch(group);
+    const chosen: string[] = [];
+    for (const { choose } of menuOf(shared, (audience) => chosen.push(audience)).items) choose();
+    expect(chosen).toEqual(["personal"]);
+  });
+
+  const editorOf = (fields: Partial<NoteDraft>, edited?: Note): string => {
+    const draft: NoteDraft = { key: "k", kind: "note", target: note.target, text: "A", ...fields };
+    return render(<NoteEditor draft={draft} note={edited} papers={papers} actions={editing} />);
+  };
+  const summary = { ...note, answers: "summary" };
+
+  it.each<[string, Partial<NoteDraft>, Note | undefined, boolean]>([
+    ["the guide", {}, undefined, false],
+    ["a passage of the guide, citing the paper", { target: { session: "s2", quote }, citation }, undefined, false],
+    ["a passage of the paper", { target: { session: "", section: "7", quote } }, undefined, true],
+    ["a cited page", { citation }, undefined, true],
+    ["the whole paper", {}, summary, true],
+  ])("can be chosen only for what the group has, in an editor on %s", (_, fields, edited, canChoose) => {
+    pageGroup.dispatch(forPaper);
+    expect(editorOf(fields, edited).includes('role="radiogroup"')).toBe(canChoose);
+  });
+
+  it("is said in an editor, which names a website only if the text will be on it", () => {
+    const notice = (edited?: Note) => /audience-notice[^>]*>([^<]*)/.exec(editorOf(shared, edited))?.[1];
+    const alone = notice();
+    pageGroup.dispatch(published);
+    expect([alone, notice(), notice(summary)]).toEqual([
+      "",
+      "Saved in the group’s folder, and published on its public website.",
+      "Saved in the group’s folder, for all its members.",
+    ]);
   });
 
   it.each<[string, NoteGroup | undefined, Partial<Parameters<typeof AudienceRow>[0]>, RegExp]>([
@@ -243,10 +326,8 @@ describe("who can read a note", () => {
 
 describe("NoteEditor", () => {
   const draft: NoteDraft = { key: "session", kind: "note", target: { session: "s2" }, text: "typed" };
-  const editor = (
-    changes: Partial<NoteDraft>,
-    more: { readonly failure?: string; readonly problem?: string } = {},
-  ): string => render(<NoteEditor draft={{ ...draft, ...changes }} papers={papers} {...more} actions={editing} />);
+  const editor = (changes: Partial<NoteDraft>, more: Partial<Parameters<typeof NoteEditor>[0]> = {}): string =>
+    render(<NoteEditor draft={{ ...draft, ...changes }} papers={papers} {...more} actions={editing} />);
 
   it("keeps the typed text and shows an alert when something must be corrected", () => {
     const html = editor({}, { problem: "Enter the page." });
@@ -265,10 +346,52 @@ describe("NoteEditor", () => {
     expect(editor({}, { failure: "The disk is full." })).toMatch(/>Save<.*>Discard</);
   });
 
+  it("offers to remove only a saved note, and not beside text that could not be saved", () => {
+    const editors = [editor({}, { note }), editor({}), editor({}, { note, failure: "The disk is full." })];
+    expect(editors.map((html) => html.includes("Remove this note"))).toEqual([true, false, false]);
+  });
+
+  it("offers to cite a page in a guide, and in a paper to correct only a quotation that was selected", () => {
+    const typed = { reading: "synod", page: "7", quotation: quote.exact };
+    const selected = { ...typed, around: { prefix: "", suffix: "", start: 0 } };
+    const target = { session: "", quote };
+    const inPaper = { papers: [] };
+    const editors = [
+      editor({}),
+      editor({ target, citation: selected }, { note: { ...note, answers: "summary" } }),
+      editor({ target, citation: selected }, inPaper),
+      editor({ target, citation: typed }, inPaper),
+      editor({ citation: selected }, inPaper),
+    ];
+    expect(editors.map((html) => /Cite a page|Correct the quotation/.exec(html)?.[0])).toEqual([
+      "Cite a page",
+      undefined,
+      "Correct the quotation",
+      undefined,
+      undefined,
+    ]);
+  });
+
+  it("lists the cited paper once among several, even if it is unknown", () => {
+    const several = [...papers, { id: "raft", title: "Raft", own: true }];
+    const listed = (reading: string) =>
+      editor({ citation: { reading, page: "7", quotation: "" } }, { papers: several })
+        .match(/(?<=value=")(?:synod|raft|gone)(?=")/g)
+        ?.join(" ");
+    expect(["synod", "gone"].map(listed)).toEqual(["synod raft", "synod raft gone"]);
+  });
+
+  it("names the kind that its note has, even in a migrated draft", () => {
+    expect(editor({ id: "n-1", kind: "todo", base: { kind: "question", body: "" } })).toContain("Edit your question");
+    expect(editor({ id: "n-1", kind: "todo" })).toContain("Edit your to-do");
+  });
+
   it("has no switch for a reader without a group", () => expect(editor({}) + card({})).not.toContain("Only me"));
 
-  it("offers the Highlight kind only for a passage", () => {
+  it("offers the Highlight kind only for a passage, or for a note that is one", () => {
+    expect(editor({})).toContain(">Question</option>");
     expect(editor({})).not.toContain(">Highlight</option>");
+    expect(editor({}, { note: { ...note, kind: "highlight" } })).toContain(">Highlight</option>");
     expect(editor({ target: { session: "s2", quote } })).toContain(">Highlight</option>");
   });
 });

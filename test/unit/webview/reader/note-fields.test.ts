@@ -1,7 +1,7 @@
 // What keys and clicks do in and around a note's field, and how the result is painted and announced.
 import { describe, expect, it, vi } from "vitest";
 import { describeChange } from "../../../../src/webview/notes/change-messages";
-import { continueList, pastedPicture, toggleEmphasis } from "../../../../src/webview/notes/field-editing";
+import { continueList, pastedPicture, toggleEmphasis, type } from "../../../../src/webview/notes/field-editing";
 import { enableKeyboardSelection } from "../../../../src/webview/notes/keyboard-selection";
 import { MovedNotesNotice } from "../../../../src/webview/notes/moved-notice";
 import { stylesOf } from "../../../../src/webview/notes/note-highlights";
@@ -11,6 +11,7 @@ import { useAutosave } from "../../../../src/webview/notes/use-autosave";
 import type { Note } from "../../../../src/wire/note";
 import { mountHook } from "../mount-hook";
 import { openPage, statusText } from "../page";
+import { provide } from "../user";
 
 /** Brackets mark the selection, before and after. */
 function typed(marked: string, handle: typeof continueList, event: object): string {
@@ -43,6 +44,7 @@ it.each([
   ["b", "a []", "a **[]**"],
   ["b", "**a[]** b", "**a**[] b"],
   ["i", "**a [b]*", "**a *[b]**"],
+  ["i", "*[a] b*", "**[a]* b*"],
   ["u", "[a]", "[a]"],
 ])("Ctrl+%s turns %j into %j", (key, before, after) =>
   expect(typed(before, toggleEmphasis, { key, ctrlKey: true, metaKey: false })).toBe(after),
@@ -54,6 +56,14 @@ it("only a plain Enter continues a list", () => {
   const held = ["shiftKey", "ctrlKey", "metaKey", "altKey", "isComposing"].map((name) => ({ [name]: true }));
   for (const other of [{ key: "a" }, ...held])
     expect(typed("- a[]", continueList, { key: "Enter", ...other })).toBe("- a[]");
+});
+
+it("text that the browser has inserted is not inserted again", () => {
+  const area = openPage("<textarea>a</textarea>").find("textarea") as HTMLTextAreaElement;
+  provide(document, { execCommand: (_command: string, _ui: boolean, text: string) => Boolean((area.value += text)) });
+  area.focus();
+  type(area, "b");
+  expect(area.value).toBe("ab");
 });
 
 it("a picture is pasted unless it comes with text", () => {
@@ -76,6 +86,7 @@ describe("a field saves itself", () => {
     ["not again, once it has no draft", "type tab noDraft tab", 1],
     ["not if it was never entered", "noDraft focusOut press click", 0],
     ["not on its own controls", "type press control", 0],
+    ["not on its list of completions", "type press completion", 0],
     ["not on other keys, nor before a click is complete", "type key release", 0],
     ["not at the end of the drag that opened it", "type click", 0],
     ["not while text is selected elsewhere", "type selectOut press click", 0],
@@ -84,9 +95,12 @@ describe("a field saves itself", () => {
     ["not after it has gone", "type unmount tab", 0],
   ])("%s", (_, steps, saves) => {
     let selection: object = { isCollapsed: true };
-    const { page, find, fire } = openPage(`<form></form><button></button><input type="checkbox">`, {
-      getSelection: () => selection,
-    });
+    const { page, find, fire } = openPage(
+      `<form aria-controls="links"></form><ul id="links"></ul><button></button><input type="checkbox">`,
+      {
+        getSelection: () => selection,
+      },
+    );
     const root = Object.assign(find("form"), { checkVisibility: (): boolean => true });
     const control = find("button");
     const field = { hasDraft: true, save: vi.fn(), controls: { current: control } };
@@ -97,6 +111,7 @@ describe("a field saves itself", () => {
       focusOut: () => fire("focusin"),
       clickIn: () => fire("click", root, { detail: 1 }),
       control: () => fire("click", control, { detail: 1 }),
+      completion: () => fire("click", "ul", { detail: 1 }),
       press: () => fire("pointerdown"),
       release: () => fire("pointerup"),
       checkbox: () => fire("pointerup", "input"),
@@ -237,6 +252,7 @@ describe("the status line", () => {
     [{}, { done: true }, "ticking a note", ""],
     [{}, { done: false }, "unticking a note", ""],
     [{ kind: "highlight" }, { colour: "blue" }, "recolouring a highlight", "Colour changed."],
+    [{ kind: "highlight" }, { body: "B" }, "editing a highlight", "Highlighted."],
     [{ kind: "question" }, {}, "adjusting a question", "Question adjusted."],
   ])("after a note %j gets %j calls that %j", (before, fields, name, status) => {
     const change = { kind: "edit", id: "a", fields } as never;

@@ -38,6 +38,14 @@ it.each(["https://corp.example.org/a", "https://files.corp/a", "415 555 0100"])(
   expect(findContactDetails(`See ${detail} today`)).toEqual([detail]),
 );
 
+it.each([
+  ["jo@a.example", ["jo@a.example"]],
+  ["+49 30 12-3456", ["+49 30 12-3456"]],
+  ["+49 30-12 3456", ["+49 30-12 3456"]],
+  ["@jo at https://a.example/b", []],
+  ["01/02/2027 1030, 1/02/2027 1030 or 01-2-2027 1030", []],
+])("the contact details in %j are %j", (text, details) => expect(findContactDetails(text)).toEqual(details));
+
 describe("front matter", () => {
   it.each([
     ["its id", "  - text: qq\n    id: 'qq #private'\n    more: qq\n"],
@@ -47,6 +55,17 @@ describe("front matter", () => {
   ])("loses the entry that is private by %s", (_, entry) =>
     expect(withoutPrivateFields(`list:\n${entry}  - id: b\n`)).toBe("list:\n  - id: b\n"),
   );
+
+  it.each([
+    ["an entry that starts below its dash", "list:\n  -\n    id: 'qq #private'\n    more: qq\n", "list:\n  -\n"],
+    ["a field whose value starts below it", "qq:\n  'qq #private'\nyear: 1998\n", "year: 1998\n"],
+    ["an entry whose second line is tagged", "list:\n  - a\n  - 'qq\n    qq #private'\n", "list:\n  - a\n"],
+    [
+      "a title that names no entry",
+      "venue:\n  title: 'qq #private'\n  city: a\n  year: 1998\n",
+      "venue:\n  city: a\n  year: 1998\n",
+    ],
+  ])("loses exactly %s", (_, yaml, kept) => expect(withoutPrivateFields(yaml)).toBe(kept));
 
   it("loses a question's evidence as a whole, and only if it is private", () => {
     const question = (lab: string): string => `check:\n  - ask: Why?\n    lab: '${lab}'\n    caption: qq\n`;
@@ -140,6 +159,13 @@ describe("a note", () => {
       note("b\n\nb", on("a")),
     ]);
   });
+
+  it.each([
+    ["%%qq%%\n\n\n    a\n\nb\n\n%%qq%%", "    a\n\nb"],
+    ["a %%qq%%\nb", "a\nb"],
+  ])("%j keeps its layout, but no blank lines at its ends", (body, shown) =>
+    expect(publicNotes([note(body)])).toEqual([note(shown)]),
+  );
 
   it("that is all in a comment leaves only its highlight", () => {
     const citation = { reading: "r", page: "1", quotation: "a" };

@@ -1,5 +1,4 @@
-// Where a tag's reach ends, for each role that a block can have. In the tables, the words "a" and "b" are public, "x",
-// "y" and "z" are private, "|" is a line break and "¦" is a table's bar.
+// Where a tag's reach ends, for each role that a block can have. `public-words.ts` has the notation.
 import { describe, expect, it } from "vitest";
 import { commentTexts, withoutComments } from "../../../../src/reading/publishing/comments";
 import { hasPrivateTag } from "../../../../src/reading/publishing/privacy";
@@ -10,22 +9,14 @@ import {
   withoutTaggedSeasonText,
 } from "../../../../src/reading/publishing/private-files";
 import {
-  type AlsoWithheld,
   withheldLines,
   withoutNewPrivateText,
   withoutPrivateText,
 } from "../../../../src/reading/publishing/private-text";
+import { cue, expectOnlyPublicWords, lines } from "./public-words";
 import { expectFormerReach } from "./upgraded";
 
-const lines = (text: string): string => text.replaceAll("|", "\n").replaceAll("¦", "|");
-
-function expectOnlyPublicWords(source: string, also?: AlsoWithheld): void {
-  const published = withoutPrivateText(lines(source), also);
-  expect(published.match(/\b[abxyz]\b/g) ?? []).toEqual(source.match(/\b[ab]\b/g) ?? []);
-}
-
 const table = "¦ x ¦|¦---¦|¦ y ¦";
-const cue = (label: string): string => `> [${label}](lab:paxos/first)`;
 
 it.each([
   "#work/2026/private",

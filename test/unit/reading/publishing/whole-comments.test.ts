@@ -5,8 +5,16 @@ import { changesFromCopy } from "../../../../src/reading/notes/merge-copy";
 import { boundariesIn } from "../../../../src/reading/notes/note-extent";
 import { parseNotesFile } from "../../../../src/reading/notes/notes-file";
 import { splitSummary } from "../../../../src/reading/notes/summary";
-import { withoutComments } from "../../../../src/reading/publishing/comments";
+import {
+  citationBeforeComment,
+  findComments,
+  outsideComments,
+  withoutComments,
+} from "../../../../src/reading/publishing/comments";
+import { makesNotePrivate } from "../../../../src/reading/publishing/privacy";
+import { findRanges } from "../../../../src/reading/publishing/private-ranges";
 import { publicQuestion } from "../../../../src/reading/publishing/public-question";
+import { lines } from "./public-words";
 
 const marks = [
   ["%%", "%%"],
@@ -38,8 +46,8 @@ it.each(marks)("merging a conflict copy exposes nothing between %j and %j", (ope
 it.each(marks)("a heading between %j and %j ends neither a note nor a summary's first section", (opening, closing) => {
   const first = `Open\n\n${opening}SECRET\n\n## SECRET\n\n---\n\nSECRET${closing}`;
   const text = `${first}\n\n## Later`;
-  const lines = text.split("\n");
-  expect(boundariesIn(lines).map(({ line }) => lines[line])).toEqual(["## Later"]);
+  const split = text.split("\n");
+  expect(boundariesIn(split).map(({ line }) => split[line])).toEqual(["## Later"]);
   expect(splitSummary(parseNotesFile(`# Boats\n\n${text}\n`))).toEqual({ first, rest: "## Later" });
 });
 
@@ -56,3 +64,70 @@ it("a question goes out without its comment, and without a passage that has one"
   );
   expect(passages).toEqual([{ text: "Why?", passage: "Plain" }, { text: "Why?" }]);
 });
+
+it("a question goes out without its tagged item", () =>
+  expect(publicQuestion({ text: "Why?\n\n- SECRET #private" })).toEqual({ text: "Why?" }));
+
+it.each([
+  ["the space before it, if a word touches it", "a %%x%%b", "a b"],
+  ["the listing below its folded part's title", "::: more a %%x%%|```|b|```|:::", "::: more a|```|b|```|:::"],
+  ["an empty folded part", "::: more a %%x%%|:::", "::: more a|:::"],
+  ["the label of an empty footnote", "a||[^1%%x%%]:", "a||[^1]:"],
+  ["the backticks in an imported page", "```page|`%%x%%`|```", "```page|``|```"],
+  ["the listing below a fence that it hides", "a <!-- x||```|y --> b %%z%%||```|b|```", "a b||```|b|```"],
+  ["a line break that was a carriage return", "a %%x%%\rb", "a|b"],
+])("a comment is removed, but not %s", (_, source, kept) => expect(withoutComments(lines(source))).toBe(lines(kept)));
+
+it("every comment of a paragraph is removed, even if the first leaves what looks like code", () =>
+  expect(withoutComments("%%x%%    a %%y%%")).toBe("    a"));
+
+it("a diagram's comment ends with its line", () =>
+  expect(findComments(lines("```mermaid|%% x|graph TD|```"))).toMatchObject([{ from: 11, to: 15, isClosed: true }]));
+
+it.each(["    a %%b%%", "    %%a%% b", "`%%a%%`\r\nb"])("the code %j has no comment", (code) =>
+  expect(withoutComments(code)).toBe(code),
+);
+
+it.each([
+  ["a|%% x|y|z %%|b", [2, 3]],
+  ["a|%% never closed|b", []],
+])("in %j, the lines %j start inside a comment", (source, inside) => {
+  const split = source.split("|");
+  const isOutside = outsideComments(split);
+  expect([...split.keys()].filter((line) => !isOutside(line))).toEqual(inside);
+});
+
+it("a citation ends at a comment, and then loses its picture, which may have been inside", () => {
+  const plain = { reading: "r", page: "1", quotation: "a" };
+  const around = (printed: string) => ({ around: { prefix: "", suffix: "", start: 0, printed } });
+  const picture = "1.png";
+  const citations = [
+    { ...plain, picture },
+    { ...plain, picture, quotation: "a %% x", ...around("a %% x") },
+  ];
+  expect(citations.map(citationBeforeComment)).toEqual([
+    { ...plain, picture },
+    { ...plain, ...around("a") },
+  ]);
+});
+
+it.each([
+  ["a (x) b", false],
+  ["a (x (y) z)", false],
+  ["a (x)(y)", false],
+  ["a (x)", false],
+  [" (x) (y) ", true],
+  ["a (x (y) z", true],
+  ["x) a (y)", true],
+])("a note whose ranges nest as in %j is private as a whole: %s", (pattern, isPrivate) => {
+  const body = pattern.replaceAll("(", "<!-- private -->").replaceAll(")", "<!-- /private -->");
+  expect(makesNotePrivate(body)).toBe(isPrivate);
+});
+
+it.each([
+  ["x|#private/end|a", [1]],
+  ["x|#private/end #private/start", [1]],
+  ["#private/start|x|#private/end", []],
+])("in %j, the lines %j end a range that never started", (source, strays) =>
+  expect(findRanges(source.split("|")).strayEnds).toEqual(strays),
+);

@@ -1,0 +1,95 @@
+// Private text stays private in another version of its file, and in a note that quotes it. "qq" is a private word.
+import { describe, expect, it } from "vitest";
+import type { Note } from "../../../../src/reading/model/note";
+import type { BorrowedGuide, Session } from "../../../../src/reading/model/session";
+import { withOwnTag } from "../../../../src/reading/publishing/privacy";
+import { publicSource } from "../../../../src/reading/publishing/private-fields";
+import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
+import { sharesMostLines, withholdsMore } from "../../../../src/reading/publishing/private-versions";
+import { publicNotes } from "../../../../src/reading/publishing/public-notes";
+import {
+  goneFrom,
+  isAmidWithheldText,
+  nothingKnown,
+  textAround,
+  withheldTest,
+} from "../../../../src/reading/publishing/withheld-passages";
+import { parse, sessionText } from "../session/session-text";
+import { lines } from "./public-words";
+
+const blank = { id: "n-1", kind: "note", done: false, target: { session: "s" }, created: "", modified: "" } as const;
+const note = (body: string, fields: Partial<Note> = {}): Note => ({ ...blank, body, ...fields });
+const sessionOf = (body: string): Session => parse(sessionText({}, lines(body))).session;
+
+it.each([
+  ["one|two|three", "one|*Two* #private|four", true],
+  ["one|two", "one|two|three|four|five", true],
+  ["one|two", "one|three", false],
+  ["one||two", "one||three", false],
+])("%j and %j are versions of one text: %s", (one, other, areVersions) =>
+  expect(sharesMostLines(lines(one), lines(other))).toBe(areVersions),
+);
+
+it.each([
+  ["a short line that the other leaves", "- Boats|- qq #private", "- Boats|- qq", true],
+  ["some words that the other leaves", "Boats %% the qq master leaves %%", "Boats, and the qq master leaves", true],
+  ["the same as the other", "- Boats|- qq #private", "- Boats|- qq #private|- Oars", false],
+  ["a line that the other lacks", "- Boats|- qq #private", "- Boats", false],
+])("whether a version is more private than another, if it withholds %s", (_, version, other, isMore) =>
+  expect(withholdsMore(lines(version), lines(other), withoutPrivateText)).toBe(isMore),
+);
+
+it.each([
+  ["qq", "qq\n\n#private"],
+  ["", "#private"],
+])("the note %j takes a tag with it out of a private section", (body, tagged) =>
+  expect(withOwnTag(note(body, { coveredBy: "section" }))).toEqual(note(tagged, { coveredBy: "section" })),
+);
+
+it("a note loses the anchor of a section whose heading is gone", () => {
+  const under = (section: string): Note => note("a", { target: { session: "s", section } });
+  const known = { ...nothingKnown, isGone: (words: string) => words === "qq" };
+  expect(publicNotes([under("section-qq--2"), under("section-open")], known)).toEqual([
+    note("a"),
+    under("section-open"),
+  ]);
+});
+
+it.each([
+  ["Ann says the ", " is leaving us", true],
+  ["Public words\n", " is leaving us", true],
+  ["Ann says the ", " rings the bell", false],
+  ["We thank the ", " for the boats", false],
+  ["Ann says the\n", "\nis leaving us", false],
+])("a highlight on public words between %j and %j is amid private text: %s", (prefix, suffix, isAmid) => {
+  const published = "We thank the harbour master for the boats. The harbour master rings the bell.";
+  const isWithheld = withheldTest(`${published} Ann says the harbour master is leaving us.`, published);
+  expect(isAmidWithheldText({ exact: "harbour master", prefix, suffix, start: 0 }, isWithheld)).toBe(isAmid);
+});
+
+it("a way out recognises the private text of its own session, and of any other in the season", () => {
+  const own = sessionOf("Boats leave at dawn.||- The qq ledger loses writes #private");
+  const sessions = [sessionOf("Gulls follow them home."), sessionOf("- The qq master is leaving #private")];
+  const passages = ["qq ledger loses writes", "qq master is leaving", "Gulls follow them home"];
+  expect(passages.map(textAround(own, { sessions }).isWithheld)).toEqual([true, true, false]);
+});
+
+describe("a borrowed guide", () => {
+  const passages = ["Gulls follow them home", "The qq master is leaving"];
+  const borrower = (): Session => {
+    const guide = { session: sessionOf(`${passages[0]}.||- ${passages[1]} #private`) } as BorrowedGuide;
+    return { ...sessionOf("Boats leave at dawn."), borrowed: [guide] };
+  };
+
+  it("counts as published, apart from its private text", () =>
+    expect(passages.map(textAround(borrower(), { sessions: [] }).isPublished)).toEqual([true, false]));
+
+  it("vouches only for the notes on its public text", () =>
+    expect(passages.map(goneFrom(borrower()))).toEqual([false, true]));
+});
+
+it("a session's file loses what repeats the private questions and headings of other files", () => {
+  const body = "[See](2.md#qq)||### Who is qq?||Ann.||### Boats";
+  const seasonSecrets = { points: [{ id: "p1", text: "Who is qq?" }], headings: ["qq"] };
+  expect(publicSource(lines(body), { ...sessionOf(body), seasonSecrets })).toBe(lines("[See](2.md)||### Boats"));
+});

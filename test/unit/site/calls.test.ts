@@ -1,7 +1,15 @@
 // A call's address, number and passcode stay off a website, wherever they are written.
 import { join } from "node:path";
-import { expect, it } from "vitest";
-import { callFilter, publicPart, redactCallParagraphs } from "../../../src/site/call-links";
+import { describe, expect, it } from "vitest";
+import {
+  callFilter,
+  callLinkPattern,
+  callUrlsOf,
+  parseMovedCalls,
+  publicPart,
+  redactCallParagraphs,
+  redactLocations,
+} from "../../../src/site/call-links";
 import { folderWith, publishable } from "./publishable";
 
 const withheld = "(call link not published)";
@@ -35,7 +43,54 @@ it.each([
   ["Zoom passcode: 42\n\nSee page 42.", `${withheld}\n\nSee page 42.`],
   ["Passcode: 441788\n\nRead it.\n\nType 441788.", `${withheld}\n\nRead it.\n\n${withheld}`],
   [`Join [here][a].\n\n[a]: ${link}`, `Join here ${withheld}.\n\n`],
+  [`Join [here][call].\n\n [call]: ${link}`, `Join here ${withheld}.\n\n `],
+  [`Knock twice, see [a]: ${link}`, withheld],
+  ["Zoom passcode: ####", withheld],
+  [`${link}\n\n- Password for today lamp.`, `${withheld}\n\n- ${withheld}`],
+  [`${link}\n\nPassword lamp | knock`, `${withheld}\n\n${withheld}`],
+  [`Password hashing\n\n${link}`, `Password hashing\n\n${withheld}`],
+  [`${link}\n\n| Passcode |  | lamp`, `${withheld}\n\n| Passcode |  | (not published) `],
+  [`Knock (twice) at ${link}\nlamp->door`, `${withheld}\n`],
+  [`> > Join ${link}\n> > and knock`, `> > ${withheld}\n> >`],
 ])("publishes %j as %j", (body, published) => expect(publishedBody(body)).toBe(published));
+
+it.each(["1. ", "10) ", "- [ ] ", "  * [x] ", "[^call]: "])("a withheld passage keeps its opening %j", (opening) =>
+  expect(publishedBody(`${opening}Knock twice at ${link}`)).toBe(opening + withheld),
+);
+
+it.each([
+  ["```sh\nopen CALL now\n```"],
+  ["> ~~~\n> open CALL now\n> ~~~"],
+  ["A listing starts with ``` or with tildes."],
+])("after %j, where a listing loses only its link, a paragraph is still withheld whole", (text) =>
+  expect(publishedBody(`${text.replace("CALL", link)}\n\nSay lamp at ${link}`)).toBe(
+    `${text.replace("CALL", withheld)}\n\n${withheld}`,
+  ),
+);
+
+it("a title loses only its call, and a field that links to the call is dropped", () => {
+  const session = { title: `Boats at ${link}`, short: "Boats, passcode 441788", slides: link };
+  expect(callFilter({ sessions: [] }).withoutCalls(session)).toStrictEqual({
+    title: `Boats at ${withheld}`,
+    short: "Boats, passcode (not published)",
+  });
+});
+
+it.each([
+  ["Room 4", "hunter2"],
+  [link, "(not published)"],
+  [`Online ${withheld}`, "(not published)"],
+])("if the group meets at %j, a labelled password is published as %j", (where, password) =>
+  expect(publishedBody("It is true. Password: hunter2", where)).toBe(`It is true. Password: ${password}`),
+);
+
+it("takes the addresses in `where` fields for calls, and the labelled ones in the file of moved links", () => {
+  const [ours, theirs] = ["https://talk.example/club", "https://talk.example/guests"];
+  const sessions = [{ where: "Room 4" }, {}, { where: `Attic or ${theirs}.` }, { where: ours }];
+  const moved = `Call link: ${ours}\r\nCall link: lost\nRead https://papers.example/tides\nCall link: ${theirs}`;
+  expect(callUrlsOf({ where: ours, sessions })).toEqual([ours, theirs]);
+  expect(parseMovedCalls(moved)).toEqual([ours, theirs]);
+});
 
 it.each([
   { where: link, body: "" },
@@ -57,6 +112,7 @@ it.each([
   [`[${link}](${link})`, `Online ${withheld}`],
   [`[Passcode lamp](${link})`, `Online ${withheld}`],
   ["[Room 4](#map), passcode lamp", `[Room 4](#map) ${withheld}`],
+  [`[Room 4](#map)${link}`, `[Room 4](#map) ${withheld}`],
   ["Dial +1 555 010 0100", `Dial ${withheld}`],
 ])("publishes the place %j as %j", (where, published) => expect(publicPart(where)).toBe(published));
 
@@ -94,4 +150,29 @@ it.each([
   const other = "The server's password: hunter2";
   const redacted = redactCallParagraphs(`Words.\n\n${call}\n\n${other}`, /https:\/\/talk\.example\/\S+/g);
   expect([redacted.includes("tulip"), redacted.includes(other)]).toEqual([false, true]);
+});
+
+describe("in a file for a public repository", () => {
+  const calls = callLinkPattern({ sessions: [] }, []);
+
+  it.each([
+    [`[${link}](${link})`, withheld],
+    [`Join https://safelinks.example/?url=${encodeURIComponent(link)} today`, `Join ${withheld} today`],
+    ["|Zoom|https://zoom&#46;us/j/1|Boats|", `|Zoom|${withheld}|Boats|`],
+    ["Password: tulip\n\nWords.", "Password: (not published)\n\nWords."],
+    [`> ${link}\n>\n> The password: tulip`, `> ${withheld}\n>\n> The password: (not published)`],
+    [
+      `${link}\nKnock twice. \nWait.\nThe password: tulip`,
+      `${withheld}\nKnock twice. \nWait.\nThe password: (not published)`,
+    ],
+  ])("%j becomes %j", (text, redacted) => expect(redactCallParagraphs(text, calls)).toBe(redacted));
+
+  it.each([
+    ["Attic, passcode lamp", "Attic, passcode lamp shade"],
+    ["Attic, passcode lamp shade", "Attic, passcode lamp"],
+  ])("the copies of the places %j and %j lose all of their passcodes", (where, other) =>
+    expect(redactLocations(`Boats;${where}\nGulls;${other}`, { where, sessions: [{ where: other }] })).toBe(
+      `Boats;Attic ${withheld}\nGulls;Attic ${withheld}`,
+    ),
+  );
 });

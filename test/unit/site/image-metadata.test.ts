@@ -34,6 +34,21 @@ it("a JPEG's other Exif fields are never taken for its orientation", () => {
   expect([exif(make, orientation), exif(make)].map(photo).map(clean)).toEqual([exif(orientation), ""].map(photo));
 });
 
+it("a JPEG may be padded before a marker, and may define tables between its scans", () => {
+  const scan = `${segment("\xDA", "head")}a`;
+  const table = segment("\xC4", "codes\xFF\xFE");
+  const comment = segment("\xFE", "GPS");
+  expect(clean(`\xFF\xD8\xFF\xFF${comment}${scan}${table}${comment}${scan}\xFF\xD9`)).toBe(
+    `\xFF\xD8${scan}${table}${scan}\xFF\xD9`,
+  );
+});
+
+it("a JPEG's comment is dropped even if it starts like a segment that is kept", () => {
+  const photo = (metadata: string): string => `\xFF\xD8${metadata}${segment("\xDA", "head")}a\xFF\xD9`;
+  const comments = ["ICC_PROFILE GPS", "Exif says GPS"].map((text) => segment("\xFE", text));
+  expect(comments.map(photo).map(clean)).toEqual([photo(""), photo("")]);
+});
+
 it("a PNG and a WebP image keep only their image chunks", () => {
   const png = (...types: string[]): string =>
     `\x89PNG\r\n\x1A\n${types.map((type) => `\0\0\0\x03${type}abcCRC.`).join("")}`;
@@ -44,6 +59,11 @@ it("a PNG and a WebP image keep only their image chunks", () => {
   expect(clean(webp("\x1C", "VP8 ", "EXIF", "XMP "))).toBe(webp("\x10", "VP8 "));
   const image = ["ICCP", "ANIM", "ANMF", "ALPH", "VP8L"];
   expect(clean(webp("\x14", ...image, "XMP\0")), "ImageMagick’s name for XMP").toBe(webp("\x10", ...image));
+});
+
+it("a WebP image without an extended header, and a sound in the same container, pass unchanged", () => {
+  const files = ["RIFF\x10\0\0\0WEBPVP8L\x04\0\0\0/abc", "RIFF\x10\0\0\0WAVEdata\x04\0\0\0abcd"];
+  expect(files.map(clean)).toEqual(files);
 });
 
 it("camera formats that cannot be cleaned are refused, and documents pass unchanged", () => {
@@ -57,4 +77,7 @@ it("a GIF keeps its frames, their timing and its loop, and loses its comments", 
   const comments = "!\xFE\x03GPS\0!\xFF\x0BXMP DataXMP\x03GPS\0";
   expect(clean(`${header}${loop}${comments}${frame}${frame};GPS`)).toBe(`${header}${loop}${frame}${frame};`);
   expect(clean(header + frame), "truncated").toBeUndefined();
+  expect(clean(`${header}?\xF9\x03GPS\0${frame};`), "a block of no known kind").toBeUndefined();
+  const withPalette = ",\0\0\0\0\x01\0\x01\0\x80\0\0\0\xFF\xFF\xFF\x02\x02D\x01\0";
+  expect(clean(`${header}${comments}${withPalette};`), "a frame’s own palette").toBe(`${header}${withPalette};`);
 });

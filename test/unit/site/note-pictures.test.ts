@@ -41,6 +41,13 @@ it("a published note's picture is copied without its metadata, and is disclosed"
   expect(site.disclosure().published.join()).toContain("The picture n-one.pasted.png in a note (ada");
 });
 
+it("a picture that is shown twice is disclosed once", async () => {
+  const { site } = await publish(project(`${pasted("one")} ${pasted("one")}`));
+  expect(site.disclosure().published.filter((line) => line.startsWith("The picture"))).toEqual([
+    "The picture n-one.pasted.png in a note (ada, 1 kB)",
+  ]);
+});
+
 it.each([
   `Open %%${pasted("two")}%%`,
   `Open\n\n<!-- private -->\n\n${pasted("two")}\n\n<!-- /private -->`,

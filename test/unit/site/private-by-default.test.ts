@@ -1,9 +1,10 @@
 // Who a website is for, whose notes it takes, and what its organiser is told before it is written.
-import { readFileSync } from "node:fs";
+import { linkSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { addNotes } from "../../../src/reading/notes/notes";
 import { fingerprintOfBytes } from "../../../src/reading/papers/fingerprint";
+import { publishingHint } from "../../../src/site/disclosure";
 import { readAudience, recordAudience } from "../../../src/site/record-audience";
 import { parse } from "../reading/session/session-text";
 import { folderWith, publishable } from "./publishable";
@@ -57,6 +58,15 @@ describe("a website's audience", () => {
     await recordAudience(folders, "public");
     expect(await Promise.all(folders.map((folder) => readAudience([folder])))).toEqual(expected);
     expect(readFileSync(join(folders[0]!, "season.md"), "utf8")).toContain("title: Club");
+  });
+
+  it("replaces season.md in one step, so that an interruption cannot truncate it", async () => {
+    const [folder = ""] = foldersWith({ spring: "internal" });
+    linkSync(join(folder, "season.md"), join(folder, "before.txt"));
+    await recordAudience([folder], "public");
+    expect(["before.txt", "season.md"].map((name) => readFileSync(join(folder, name), "utf8"))).toEqual(
+      ["internal", "public"].map((audience) => season(`audience: ${audience}`, "spring")),
+    );
   });
 });
 
@@ -173,6 +183,25 @@ describe("the review before publishing", () => {
       }
     `);
   });
+
+  it("lists no question, presenter or address that the season lacks", async () => {
+    expect((await publish({})).disclosure()).toEqual({
+      published: ["“Club”: the schedule and the text of 1 session"],
+      withheld: [],
+    });
+  });
+
+  it.each(["", "names"])("does not take a guide for an asker, with “publish: [%s]”", async (materials) => {
+    const text = questions[0]!.replace("Ada", "guide");
+    const site = await publish({ "sessions/club/1-a.md": session(1, undefined, "", text) }, `publish: [${materials}]`);
+    expect(site.disclosure()).toEqual({
+      published: ["“Club”: the schedule and the text of 1 session", "1 question"],
+      withheld: [],
+    });
+  });
+
+  it("says how to publish the material that has no tick box", () =>
+    expect(publishingHint("answers")).toBe('To publish them, add "publish: [answers]" to season.md.'));
 
   it("names a single asker", async () => {
     const site = await publish({ "sessions/club/1-a.md": session(1, undefined, "", questions[0]) }, "publish: [names]");

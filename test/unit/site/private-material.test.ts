@@ -1,0 +1,204 @@
+// Which of a season's papers, notes and pages a website takes, and what a guide keeps of its meeting.
+import { basename } from "node:path";
+import { describe, expect, it } from "vitest";
+import { addNotes } from "../../../src/reading/notes/notes";
+import { redactSeason, unredacted } from "../../../src/site/private-text";
+import {
+  asGuides,
+  publishableGuide,
+  publishableSeason,
+  type ReadingCopy,
+  withoutMeetings,
+} from "../../../src/site/public-season";
+import { readSeasonFolder } from "../../../src/site/read-season-folder";
+import { parse } from "../reading/session/session-text";
+import { type Files, readClub, reading, registry, season, session } from "./club-folder";
+import { folderWith } from "./publishable";
+
+const now = Date.UTC(2027, 0);
+const notesPath = "../../notes/club/1-a.bo";
+const link = "https://uni.zoom.us/j/123456789";
+
+/** Each of `copies` changes a copy of the second session's reading "gulls". */
+async function publish(settings: string, files: Files, copies: readonly Partial<ReadingCopy>[] = []) {
+  const source = await readClub({ "season.md": season(settings), ...files });
+  const copy: ReadingCopy = {
+    folder: source.folder,
+    session: "s2",
+    reading: "gulls",
+    name: "Gulls.pdf",
+    bytes: Buffer.from("%PDF"),
+    kind: "article",
+    isMembersOnly: false,
+  };
+  const chosen = copies.map((fields) => ({ ...copy, ...fields }));
+  return publishableSeason(redactSeason(source, undefined, registry, now), registry, [], [], chosen);
+}
+
+describe("the organiser's copy of a reading", () => {
+  const readings = reading("tides") + reading("gulls");
+  const files = { "1-a.md": session(1, "Words.", readings), "2-b.md": session(2, "Words.", readings) };
+
+  it("is published with that reading alone, which takes the copy's kind", async () => {
+    const site = await publish("audience: public\npublish: [pdfs]", files, [{}]);
+    const { sessions, pdfs } = site.content;
+    const [[path = "", bytes] = []] = site.copies();
+    expect([basename(path), String(bytes)]).toEqual(["Gulls.pdf", "%PDF"]);
+    expect(sessions.flatMap((each) => each.readings).map((each) => [each.kind, pdfs.get(each)])).toEqual([
+      ["paper", undefined],
+      ["paper", undefined],
+      ["paper", undefined],
+      ["article", path],
+    ]);
+  });
+
+  it.each<[string, Partial<ReadingCopy>, readonly string[]]>([
+    ["audience: internal\npublish: [pdfs]", { isMembersOnly: true }, ["Gulls.pdf"]],
+    ["audience: public\npublish: [pdfs]", { isMembersOnly: true }, []],
+    ["publish: [pdfs]", { isMembersOnly: true }, []],
+    ["audience: internal", {}, []],
+    ["audience: internal\npublish: [pdfs]", { folder: "sessions/autumn" }, []],
+  ])("with %j and %j gives the website %j", async (settings, copy, names) => {
+    expect((await publish(settings, files, [copy])).copies().map(([path]) => basename(path))).toEqual(names);
+  });
+
+  it.each<[string, Files]>([
+    ["session", { "2-b #private.md": session(2, "Words.", readings) }],
+    ["reading", { "2-b.md": session(2, "Words.", reading("tides") + reading("gulls", 'title: "Gulls #private"')) }],
+  ])("is withheld with a private %s", async (_, hidden) => {
+    expect((await publish("publish: [pdfs]", hidden, [{}])).copies()).toEqual([]);
+  });
+});
+
+describe("the review of the readings", () => {
+  const readings = [
+    reading("blog", "title: Blog", "article"),
+    reading("manual", "title: Manual", "documentation"),
+    reading("aside", "title: Aside", "article", "related"),
+    reading("saved", "title: Saved, file: saved.pdf", "article"),
+    reading("tides", "title: Tides, file: saved.pdf"),
+    reading("gulls"),
+  ];
+  const files = { "1-a.md": session(1, "Words.", readings.join("")), "saved.pdf": "%PDF" };
+  const articles = "The text of 2 web articles";
+
+  it.each([
+    ["audience: public", [], ["2 attached PDFs"]],
+    ["audience: internal", [], ["2 attached PDFs", articles]],
+    ["audience: public\npublish: [pdfs]", ["The PDF saved.pdf"], [articles]],
+  ])("with %j lists %j as published, and %j as withheld", async (settings, pdfs, subjects) => {
+    const { published, withheld } = (await publish(settings, files)).disclosure();
+    expect([published.slice(1), withheld.map((line) => line.split(".")[0])]).toEqual([pdfs, subjects]);
+  });
+});
+
+describe("a shared note", () => {
+  it.each([
+    ["Is the harbour deep enough?", 1],
+    ["Who owes the rent this month?", 0],
+    ["Say lamp to the doorkeeper", 0],
+  ])("that answers “%s” is published unless another session withholds those words", async (question, count) => {
+    const note = { id: "n-1", kind: "note", done: false, answers: "check:1", created: "", modified: "" } as const;
+    const { markdown, anchors } = addNotes({ markdown: "", anchors: "" }, parse(session(1)).session, [
+      { ...note, body: `${question}\n\nYes.`, target: { session: "s1" } },
+    ])!;
+    const items = ["Is the harbour deep enough?", "Who owes the rent this month? #private"];
+    const { content } = await publish("publish: [notes]", {
+      "2-b.md": session(2, `- ${items.join("\n- ")}\n- Say lamp to the doorkeeper at ${link}`),
+      [`${notesPath}.md`]: markdown,
+      [`${notesPath}.anchors.json`]: anchors,
+    });
+    expect(content.notes.get("s1") ?? []).toHaveLength(count);
+  });
+
+  it("with the season's only call has that call listed as withheld", async () => {
+    const site = await publish("publish: [notes]", { [`${notesPath}.md`]: `## Note ^n-a\n\nAt ${link}` });
+    expect(site.disclosure().withheld).toEqual([expect.stringMatching(/^Call links/)]);
+  });
+
+  it.each([
+    [
+      "notes",
+      [
+        "3 notes, marked as private or on text that is private or has changed",
+        "Of those, 2 notes on session 1 (bo), because a “%%” or “<!--” in their quotation, or higher up in the file, opens a comment",
+      ],
+    ],
+    ["", ["3 notes"]],
+  ])("inside a comment, under “publish: [%s]”, is reported as %j", async (materials, withheld) => {
+    const site = await publish(`publish: [${materials}]`, {
+      [`${notesPath}.md`]: "# Notes\n\n%%\n\n## Note ^n-a\n\nRent.\n\n## Note ^n-b\n\nDues.\n\n%%\n",
+      "../../notes/club/1-a.cy.md": "## Note ^n-c\n\nMine. #private",
+    });
+    expect(site.disclosure().withheld).toEqual(withheld);
+  });
+});
+
+it("the checks for contact details and doubtful text see the notes, and only the pages that are published", async () => {
+  const site = await publish("publish: [notes]", {
+    "about.md": "We row.",
+    "rules.md": `Write to ada@example.org\n\n${link}`,
+    "unlinked.md": "Rent.",
+    [`${notesPath}.md`]: "## Note ^n-a\n\nAsk bo@example.org",
+  });
+  site.content.files.publish("rules.md");
+  expect(site.markdown()).toEqual([
+    session(1),
+    "We row.",
+    "Write to ada@example.org\n\n(call link not published)",
+    season("publish: [notes]"),
+    "Ask bo@example.org",
+  ]);
+  expect(site.texts().slice(2, -1)).toEqual([
+    { place: "rules.md", lines: ["Write to ada@example.org", "(call link not published)"] },
+    { place: "Notes", lines: ["Ask bo@example.org"] },
+  ]);
+});
+
+it("a built-in season is published as it is, with nothing to review", async () => {
+  const source = await readClub({ "season.md": season("", "We row."), [`${notesPath}.md`]: "## Note ^n-a\n\nMine." });
+  const redacted = unredacted(source);
+  const site = await publishableSeason(redacted, registry, [source.season]);
+  expect(site.content).toMatchObject({ isShipped: true, about: "We row.", sessions: source.season.sessions });
+  expect([site.texts().flatMap(({ lines }) => lines), site.markdown(), redacted.rangeOffers]).toEqual([[], [], []]);
+  expect(site.disclosure().withheld).toEqual(["1 note"]);
+});
+
+describe("a guide", () => {
+  const question = '::: point s1.members.1 by="Ada"\nWhy?\n:::';
+  const met = (text: string): string => session(1, text).replace("title: Boats", `$&\npresenter: Cy\nwhere: Attic`);
+  const minuted = met(`${question}\n\n## Minutes\n\nWe met.`);
+
+  it.each([
+    ["## Idea\nWords.\n## Minutes\n### Rent\nDue.\n## Next\nMore.", "## Idea\nWords.\n\n\n\n## Next\nMore.\n"],
+    ["## Idea\nWords.\n## Next\nMore.", "## Idea\nWords.\n## Next\nMore.\n"],
+  ])("that is made of %j has the text %j", async (text, body) => {
+    const [guide] = withoutMeetings((await readClub({ "1-a.md": session(1, text) })).season).sessions;
+    expect([guide?.body, guide?.sections.map(({ title }) => title)]).toEqual([body, ["Idea", "Next"]]);
+  });
+
+  it("from a built-in season has a page only if it is wanted, and no detail of its meeting", async () => {
+    const source = await readClub({ "season.md": season("where: Attic"), "1-a.md": minuted, "2-b.md": session(2) });
+    const guides = asGuides(source, (name) => name === "club/s1");
+    expect(guides).toMatchObject({
+      isListed: false,
+      isShipped: true,
+      season: { title: "Guide" },
+      sessions: [{ id: "s1", number: 0, points: [{ text: "Why?" }] }],
+    });
+    expect(guides.files.publish("1-a.md")).toEqual({ path: `${guides.path}s1.html` });
+    expect(guides.sessions[0]?.points[0]).not.toHaveProperty("by");
+    expect(JSON.stringify(guides.season)).not.toMatch(/Cy|Attic|We met|2020-03/);
+  });
+
+  it("from the group's own folder loses its meeting even on an internal site, and is reviewed as that folder", async () => {
+    const folder = folderWith({ "guide.md": minuted });
+    const source = redactSeason(await readSeasonFolder(folder, registry), "internal", registry, now);
+    const guide = await publishableGuide(source, registry, []);
+    expect(guide.content).toMatchObject({ isListed: false, sessions: [{ id: "s1", number: 0 }] });
+    expect(guide.disclosure()).toEqual({ published: [`The guide in ${folder}`, "1 question"], withheld: [] });
+    expect(guide.texts().filter(({ lines }) => lines.length > 0)).toEqual([
+      { place: folder, lines: ["Boats · tides", "Why?"] },
+    ]);
+  });
+});

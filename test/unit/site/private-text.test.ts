@@ -1,0 +1,98 @@
+// What is removed from a season's files before a website is made of them, and how the organiser is told.
+import { join } from "node:path";
+import { describe, expect, it } from "vitest";
+import type { Audience } from "../../../src/reading/model/session";
+import { reachWarnings } from "../../../src/site/privacy-warnings";
+import { type RedactedFolder, redactSeason } from "../../../src/site/private-text";
+import { type Files, readClub, registry, season, session } from "./club-folder";
+
+const redact = async (files: Files, audience?: Audience): Promise<RedactedFolder> =>
+  redactSeason(await readClub(files), audience, registry, Date.UTC(2027, 0));
+
+const minuted = (number: number): string => session(number, "## Minutes\n\nWe met.");
+const haveMinutes = ({ season: { sessions } }: RedactedFolder): readonly boolean[] =>
+  sessions.map(({ body }) => body.includes("We met."));
+
+it.each<[Audience, Audience | undefined, boolean]>([
+  ["internal", "public", false],
+  ["public", "internal", true],
+  ["public", undefined, false],
+])("a season whose audience is %s, on a site whose audience is %s, has minutes: %s", async (own, chosen, expected) => {
+  const redacted = await redact({ "season.md": season(`audience: ${own}`), "1-a.md": minuted(1) }, chosen);
+  expect([redacted.season.audience, ...haveMinutes(redacted)]).toEqual([chosen ?? own, expected]);
+});
+
+it("an internal site lacks only the minutes of a meeting that has not begun", async () => {
+  const redacted = await redact({ "1-a.md": minuted(1), "2-b.md": minuted(2).replace("2020", "2099") }, "internal");
+  expect(haveMinutes(redacted)).toEqual([true, false]);
+  expect(redacted.withheld).toEqual(["The minutes of session 2, because its meeting has not begun"]);
+});
+
+it("a page is withheld whole if its name or its front matter marks it as private, or if it holds minutes", async () => {
+  const files = {
+    "Budget #private.md": "Rent.",
+    "plans.md": "---\nprivate: true\n---\nRent.",
+    "minutes.md": "Rent.",
+    "rules.md": "Be kind.",
+  };
+  expect((await redact(files, "public")).pages).toEqual({ "rules.md": "Be kind." });
+});
+
+describe("of an imported schedule", () => {
+  const dayOff = "25 March: no meeting, Ann is ill";
+  const sheet = "| Date | Paper | Notes |\n|---|---|---|\n| 2020-03-01 | Tides | Bo is slow |";
+  const imported = { "group-page.md": `Bring a mug.\n\n${dayOff}\n\n${sheet}\n` };
+  const kept = (...lines: string[]): string => ["```page", ...lines, "```"].join("\n");
+
+  it("the prose is published, and a day off without its reason", async () => {
+    const redacted = await redact({ ...imported, "season.md": season("", kept("Bring a mug.", dayOff, "Ask Cy.")) });
+    expect(redacted.about.trim()).toBe(kept("Bring a mug."));
+    expect(redacted.season.body.trim()).toBe(`${kept("Bring a mug.")}\n\n25 March: No meeting`);
+    expect(redacted.withheld).toEqual([
+      "The reasons for days off and cancellations",
+      "1 unplaced line of the imported schedule",
+    ]);
+  });
+
+  it("no day off is published if a tag covers all of the season's text", async () => {
+    const text = `${kept(dayOff)}\n\n## Us\n\nWords.\n\n---\n#private\n`;
+    expect((await redact({ ...imported, "season.md": season("", text) })).season.body.trim()).toBe("");
+  });
+
+  it("an extra column is withheld, and named", async () => {
+    const redacted = await redact({ ...imported, "1-a.md": session(1, kept("Notes: Bo is slow")) });
+    expect(JSON.stringify(redacted.season)).not.toContain("slow");
+    expect(redacted.withheld).toEqual([
+      "Extra columns: “Notes”. To publish one, choose “Note on the website” for it when you import the schedule.",
+    ]);
+  });
+});
+
+it.each([
+  ["1-a.md", session(1, "Rent.\n\n<!-- /private -->"), 12],
+  ["rules.md", "Rent.\n\n## More\n\n#private/end\n", 5],
+])("publishing stops at a range in %s that ends but never started", (name, text, line) =>
+  expect(redact({ [name]: text })).rejects.toThrow(`${join("club", name)}:${line}: This ends a private range`),
+);
+
+it.each<[Files, string]>([
+  [{ "1-a.md": session(1, "Words. %% Rent %%") }, "Private text or comments on 1 line of 1-a.md"],
+  [
+    { "1-a.md": session(1, "Words.\n\n%% Rent\n\nMore.") },
+    "Private text or comments on 2 lines of 1-a.md. A comment that starts with “%%” is never closed, so it hides the rest",
+  ],
+  [{ "remarks/unnamed.md": "Words." }, "All of remarks/unnamed.md"],
+])("the review of %j lists as withheld: %s", async (files, line) => {
+  expect((await redact(files)).withheld).toEqual([line]);
+});
+
+it.each([
+  ["---\ntitle: A\n---\nRent.\n\nDues.\n\n---\n#private\n", "a.md:9: The tag here applies to the whole file"],
+  ["# A\n\nRent.\n\nDues.\n\n#private\n", "a.md:7: The tag here covers only the text between the headings"],
+  [
+    '---\nid: a\ngroups: [{ id: g, title: Ours }, { id: h, title: "Rent #private" }]\n---\n',
+    "a.md:3: Every entry on this line is withheld",
+  ],
+])("the surprising reach of the tag in %j is reported at its line", (text, warning) =>
+  expect(reachWarnings("a.md", text)).toEqual([expect.stringContaining(warning)]),
+);

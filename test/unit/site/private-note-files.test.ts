@@ -39,13 +39,16 @@ it("members' notes come in the order of their files' names", async () => {
 it.each([
   ["club/s1", "1-a.md"],
   ["club/s1/ada", "1-a.ada.md"],
-])("of two files with the id %s, the original is %s, however short the other's name", async (id, usual) => {
-  const files = { [`club/${usual}`]: notes("Kept", id), "club/A.md": notes("Withdrawn", id) };
-  expect(await read(files)).toMatchObject({
-    bodies: ["Kept"],
-    skipped: [`The notes in “A.md”, which is a conflict copy of “${usual}”`],
-  });
-});
+])(
+  "of two files with the id %s, the original is %s, though the other name is shorter and sorts first",
+  async (id, usual) => {
+    const files = { [`club/${usual}`]: notes("Kept", id), "club/0.md": notes("Withdrawn", id) };
+    expect(await read(files)).toMatchObject({
+      bodies: ["Kept"],
+      skipped: [`The notes in “0.md”, which is a conflict copy of “${usual}”`],
+    });
+  },
+);
 
 it("a lone copy of the organiser's file is not published", async () => {
   expect(await read({ "club/1-a 2.md": notes("Withdrawn", "club/s1") })).toMatchObject({

@@ -34,6 +34,7 @@ function cleanJpeg(bytes: Buffer): Buffer {
   const kept = [bytes.subarray(0, 2)];
   for (let at = 2; ;) {
     while (bytes.readUInt16BE(at) === 0xffff) at++;
+    if (bytes[at] !== 0xff) throw new RangeError("The image is damaged.");
     const marker = bytes.readUInt8(at + 1);
     if (marker === END_OF_IMAGE) return Buffer.concat([...kept, bytes.subarray(at, at + 2)]);
     const headerEnd = at + 2 + bytes.readUInt16BE(at + 2);

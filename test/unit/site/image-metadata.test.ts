@@ -43,6 +43,14 @@ it("a JPEG may be padded before a marker, and may define tables between its scan
   );
 });
 
+it("a JPEG with stray bytes between its segments is refused, since they would pass for a segment to keep", () => {
+  const located = segment("\xE1", "http://ns.adobe.com/xap GPS");
+  const stray = `\0\0\0${String.fromCharCode(located.length + 2)}`;
+  expect(
+    clean(`\xFF\xD8${segment("\xE0", "JFIF")}${stray}${located}${segment("\xDA", "head")}a\xFF\xD9`),
+  ).toBeUndefined();
+});
+
 it("a JPEG's comment is dropped even if it starts like a segment that is kept", () => {
   const photo = (metadata: string): string => `\xFF\xD8${metadata}${segment("\xDA", "head")}a\xFF\xD9`;
   const comments = ["ICC_PROFILE GPS", "Exif says GPS"].map((text) => segment("\xFE", text));

@@ -1,6 +1,7 @@
 // Removes call links and their passcodes from a season, because anyone who finds them on a website could join the call.
 import { isObject } from "../base/json";
 import { escapeRegExp } from "../base/text";
+import { fencedLines, readIntendedBlocks, splitIntoLines } from "../reading/markdown/block-model";
 import { isLink, lineBreaksIn, readInlines, readLinks, readReferences } from "../reading/markdown/inline-model";
 import type { References } from "../reading/markdown/inline-parser";
 import { replaceSpans, sliceOf } from "../reading/markdown/spans";
@@ -203,13 +204,13 @@ const redactDetails = (text: string, { links, codes }: Calls): string =>
 function withoutCallPassages(markdown: string, calls: Calls): string {
   const redact = (text: string): string => redactDetails(text, calls);
   let isAboutCall = false;
-  let isInFence = false;
-  const rest = markdown.replace(passage, (text) => {
-    if (/^[ \t>]*(?:```|~~~)/.test(text)) isInFence = !isInFence;
+  const fenced = fencedLines(readIntendedBlocks(markdown));
+  const rest = markdown.replace(passage, (text, offset: number) => {
     if (!/\w/.test(text)) return text;
     isAboutCall = calls.isIn(text) || (isAboutCall && continuesCall(text));
     // A link's definition is removed below, with the links that use it.
     if (!isAboutCall || /^\s*\[[^^][^\]]*\]:/.test(text)) return text;
+    const isInFence = fenced.has(splitIntoLines(markdown.slice(0, offset)).length - 1);
     return isInFence ? redact(text) : withheldPassage(text, redact);
   });
   return redactLinks(rest, calls.links, readReferences(markdown)).replace(passage, (text) =>

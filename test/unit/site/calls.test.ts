@@ -61,6 +61,10 @@ it.each(["1. ", "10) ", "- [ ] ", "  * [x] ", "[^call]: "])("a withheld passage 
 it.each([
   ["```sh\nopen CALL now\n```"],
   ["> ~~~\n> open CALL now\n> ~~~"],
+  ["- ```\n  make\n  ```"],
+  ["````\n```\nopen CALL now\n````"],
+  ["```make``` builds it."],
+  ["```\nA listing that is never closed."],
   ["A listing starts with ``` or with tildes."],
 ])("after %j, where a listing loses only its link, a paragraph is still withheld whole", (text) =>
   expect(publishedBody(`${text.replace("CALL", link)}\n\nSay lamp at ${link}`)).toBe(

@@ -34,6 +34,11 @@ const beforeValue = String.raw`(?:${colon}|[*_]*[ \t]*(?:\||\bis\b)?[ \t]*(?=[*_
 const valuePattern = String.raw`\(not published\)|\d[\d -]*\d\b|[^\s|]*[^\s|.,;)]`;
 const credentialValue = new RegExp(`(${credentialPattern}${beforeValue})(${valuePattern})`, "gi");
 const labelledValue = new RegExp(`(${credentialPattern}${colon})(${valuePattern})`, "gi");
+/** For a passage that is known to be about a call, where any word after the label may be the value. */
+const wordAfterLabel = new RegExp(
+  String.raw`(${credentialPattern}[*_]*[ \t]+(?:is[ \t]+)?)(?!is\b)(?=[*_"“\x60]*\w)(${valuePattern})`,
+  "gi",
+);
 /** A credential that can only be a call's, with its value. */
 const callCredential = new RegExp(
   [
@@ -169,7 +174,9 @@ const continuesCall = (text: string): boolean =>
 /** Replaces a passage, but keeps its lines and its place in a list. A heading or a row loses only the call. */
 function withheldPassage(text: string, redact: (text: string) => string): string {
   if (/^[ \t>]*\|/.test(text) && leadingCredential.test(text))
-    return text.replace(/(?<=\|[^|]*\|)[^|]+(?=\||$)/g, (cell) => (cell.trim() === "" ? cell : " (not published) "));
+    return redact(text).replace(/(?<=\|[^|]*\|)[^|]+(?=\||$)/g, (cell) =>
+      cell.trim() === "" ? cell : " (not published) ",
+    );
   if (isStructure(text)) return redact(text);
   const [prefix = ""] = /^(?:[ \t>]|[-*+] |\d+[.)] |\[\^[^\]\n]+\]: |\[[ x]\] )*/.exec(text) ?? [];
   const laterLines = text.split("\n").slice(1);
@@ -198,7 +205,7 @@ interface Calls {
 }
 
 const redactDetails = (text: string, { links, codes }: Calls): string =>
-  redactCalls(text, links).replace(codes, "(not published)");
+  redactCredentials(redactCalls(text, links), wordAfterLabel).replace(codes, "(not published)");
 
 /** Withholds each passage about a call whole, since any of its words may be a passcode. */
 function withoutCallPassages(markdown: string, calls: Calls): string {
@@ -208,8 +215,9 @@ function withoutCallPassages(markdown: string, calls: Calls): string {
   const rest = markdown.replace(passage, (text, offset: number) => {
     if (!/\w/.test(text)) return text;
     isAboutCall = calls.isIn(text) || (isAboutCall && continuesCall(text));
+    if (!isAboutCall) return text;
     // A link's definition is removed below, with the links that use it.
-    if (!isAboutCall || /^\s*\[[^^][^\]]*\]:/.test(text)) return text;
+    if (/^\s*\[[^^][^\]]*\]:/.test(text)) return redactCredentials(text, wordAfterLabel);
     const isInFence = fenced.has(splitIntoLines(markdown.slice(0, offset)).length - 1);
     return isInFence ? redact(text) : withheldPassage(text, redact);
   });

@@ -72,6 +72,21 @@ it.each([
   ),
 );
 
+it.each([
+  "## The Zoom passcode is SECRET",
+  "| Monday | CALL, password SECRET | Boats |",
+  "CALL\n\n| PIN SECRET |",
+  "```\nopen CALL\npasscode SECRET\n```",
+  "[Note]: join CALL, password SECRET",
+])("a passage that is not withheld whole loses a passcode that has no colon: %j", (text) =>
+  expect(publishedBody(text.replace("CALL", link).replace("SECRET", "lamp"))).toBe(
+    text.replace("CALL", withheld).replace("SECRET", "(not published)"),
+  ),
+);
+
+it("the password below a link's definition is withheld too", () =>
+  expect(publishedBody(`[call]: ${link}\nPassword lamp`)).toBe("\nPassword (not published)"));
+
 it("a title loses only its call, and a field that links to the call is dropped", () => {
   const session = { title: `Boats at ${link}`, short: "Boats, passcode 441788", slides: link };
   expect(callFilter({ sessions: [] }).withoutCalls(session)).toStrictEqual({

@@ -1,12 +1,11 @@
 // The extension's copy of the drafts, which all windows share.
 import { expect, it } from "vitest";
-import { allSessions } from "../../../src/host/library/catalogue";
 import { Drafts, draftScope } from "../../../src/host/notes/drafts";
 import { saveUnfinishedNotes } from "../../../src/host/notes/unfinished-notes";
 import type { Draft, DraftRecord } from "../../../src/wire/drafts/draft";
 import { MemoryFolder } from "../drafts/memory-storage";
 import { NotesFiles } from "../drafts/notes-files";
-import { shippedCatalogue } from "./shipped-catalogue";
+import { harbourEntry } from "./harbour-notes";
 
 const note = (key = "session"): Draft => ({ type: "note", key, kind: "note", target: { session: "" }, text: "Half" });
 const record = (id: string, replaces: string[] = [], draft = note()): DraftRecord => ({ id, at: 0, replaces, draft });
@@ -76,14 +75,14 @@ it("gives the drafts of a paper's closed view to the next view that loads, but n
 
 it("moves drafts to the session that is created from their paper", async () => {
   const drafts = windowOn(new MemoryFolder());
+  await drafts.keep("another", "", record("theirs"));
   await drafts.keep("paper", "", record("first"));
   await drafts.move("paper", "s");
-  expect(await drafts.all()).toMatchObject([{ session: "s", draft: note() }]);
+  expect(await drafts.all()).toMatchObject([{ session: "another" }, { session: "s", draft: note() }]);
 });
 
 it("completes interrupted saves without opening their page, and keeps those that fail", async () => {
-  const catalogue = shippedCatalogue();
-  const { uri, session } = allSessions(catalogue)[0]!;
+  const { uri, session } = harbourEntry;
   const drafts = windowOn(new MemoryFolder());
   const files = new NotesFiles(session);
   const changes = [
@@ -94,12 +93,44 @@ it("completes interrupted saves without opening their page, and keeps those that
   await drafts.keep(uri, "", record("open"));
   for (const [at, change] of changes.entries())
     await drafts.keep(uri, "", record(`change-${at}`, [], { type: "change", key: String(at), change }));
-  await saveUnfinishedNotes(
-    drafts,
-    () => files,
-    { openable: async () => catalogue.flatMap(({ sessions }) => sessions) },
-    { warn: () => {} },
-  );
+  const warnings: string[] = [];
+  const log = { warn: (line: string) => void warnings.push(line) };
+  await saveUnfinishedNotes(drafts, () => files, { openable: async () => [harbourEntry] }, log);
+  expect(warnings).toEqual([expect.stringContaining("A note could not be written")]);
   expect(files.all()).toMatchObject([{ id: "n-1", body: "Sent", done: true }]);
   expect(await ids(drafts.of(uri))).toEqual(["open", "change-2"]);
+});
+
+it("sends an interrupted save to its own session and paper, and keeps one whose session is not open", async () => {
+  const drafts = windowOn(new MemoryFolder());
+  const pages = [
+    ["s", ""],
+    ["closed", ""],
+    ["t", draftScope("lamport", 12)],
+  ] as const;
+  for (const [session, scope] of pages)
+    await drafts.keep(
+      session,
+      scope,
+      record(session, [], { type: "change", key: "", change: { kind: "delete", id: "n-1" } }),
+    );
+  const saves: unknown[] = [];
+  await saveUnfinishedNotes(
+    drafts,
+    (reading) => ({ change: async (entry) => void saves.push([entry, reading]) }),
+    { openable: async () => ["s", "t"].map((uri) => ({ ...harbourEntry, uri })) },
+    { warn: () => {} },
+  );
+  expect(saves).toMatchObject([
+    [{ uri: "s" }, undefined],
+    [{ uri: "t" }, "lamport"],
+  ]);
+  expect(await ids(drafts.all())).toEqual(["closed"]);
+});
+
+it("gives a paper's first view the drafts that were stored before views were numbered", async () => {
+  const drafts = windowOn(new MemoryFolder());
+  await drafts.keep("s", "lamport", record("earlier"));
+  await drafts.keep("s", draftScope("lamport", 0), record("later"));
+  expect(await ids(drafts.of("s", draftScope("lamport", 0)))).toEqual(["earlier", "later"]);
 });

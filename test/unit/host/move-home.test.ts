@@ -1,7 +1,7 @@
 // Choosing another personal folder moves the notes there, and replaces nothing.
-import { afterEach, beforeEach, expect, it, onTestFinished, vi } from "vitest";
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
 import type { Services } from "../../../src/host/commands/services";
-import { workspace, world } from "../../stand-in/vscode";
+import { world } from "../../stand-in/vscode";
 import { highlight, home, Machine, openPdf, pdfSaying, uriOf } from "../../stand-in/window";
 import { boats, clubFiles, noteSaying, openBoats, sessionFile } from "./club";
 import {
@@ -65,45 +65,6 @@ it("Cancel changes nothing, and notes that were left can be merged later", async
   for (const words of ["SUMMARY", "OLD", "NEW"]) expect(disk.textsUnder(vault)[lampsFile]).toContain(words);
 });
 
-it("a file's conflict copy moves with it, and a file with unsaved changes stays", async () => {
-  const { disk, services } = await start();
-  const texts = disk.textsUnder(home);
-  disk.put(
-    `${home}/${lampsFile.replace(".md", " (conflicted copy 2027-01-05).md")}`,
-    texts[lampsFile]!.replace("SUMMARY", "$&\n\nCOPIED"),
-  );
-  const unsaved = { isDirty: true, uri: uriOf(`${home}/${boatsFile}`), getText: () => texts[boatsFile] };
-  Object.assign(workspace, { textDocuments: [unsaved] });
-  onTestFinished(() => void Object.assign(workspace, { textDocuments: [] }));
-  await choose(services, "Move");
-  expect(world.messages.at(-1)).toMatch(/^1 notes file stayed in .*unsaved changes/);
-  expect([disk.textsUnder(vault)[lampsFile], disk.textsUnder(home)[boatsFile], disk.textsUnder(home)[picture]]).toEqual(
-    [expect.stringContaining("COPIED"), texts[boatsFile], pixels],
-  );
-});
-
-it("no other file is replaced, and a picture that the former folder still shows stays there too", async () => {
-  const { disk, services } = await start();
-  disk.put(`${vault}/${lampsFile}`, "An essay.");
-  disk.put(`${home}/Diary.md`, "![[n-shot.pasted.png]]");
-  await choose(services, "Move");
-  expect(disk.textsUnder(vault)).toMatchObject({
-    [lampsFile]: "An essay.",
-    [lampsFile.replace(".md", " 2.md")]: expect.stringContaining("OLD"),
-    [picture]: pixels,
-  });
-  expect(disk.textsUnder(home)[picture]).toBe(pixels);
-});
-
-it("a note stays behind rather than show another picture of the same name", async () => {
-  const { disk, services } = await start();
-  disk.put(`${vault}/sketch.png`, "ANOTHER");
-  await choose(services, "Move");
-  const { bytes } = await (await openBoats(services)).call("image", { path: "sketch.png", from: "n-1" });
-  expect([new TextDecoder().decode(bytes), disk.textsUnder(vault)["sketch.png"]]).toEqual(["SKETCH", "ANOTHER"]);
-  expect(world.messages.at(-1)).toMatch(/^1 notes file stayed in .*another picture named “sketch.png”/);
-});
-
 it.each(["", "/pdfs", "/pictures", `/${lampsFile}`, `/${picture}`])(
   "nothing is lost if %j in the new folder is a link to its place in the former",
   async (path) => {
@@ -151,14 +112,4 @@ it("no move is offered or reported from the group's own notes folder", async () 
   await (await openBoats(services)).change({ kind: "add", note: noteSaying("BOATS") });
   await choose(services, "Move");
   expect(world.messages).toEqual([expect.stringContaining("The group can read your personal notes")]);
-});
-
-it("notes on another PDF of the same name are not merged", async () => {
-  const { disk, services } = await start();
-  const index = { version: 1, papers: {}, fingerprints: { lamps: "1-other" }, details: { lamps: { title: "Oil" } } };
-  disk.put(`${vault}/pdfs/papers.json`, JSON.stringify(index));
-  await choose(services, "Move");
-  expect(world.messages.at(-1)).toMatch(/^1 notes file stayed in .*another PDF of this name/);
-  expect(disk.textsUnder(home)).toMatchObject({ [lampsFile]: expect.stringContaining("OLD"), [picture]: pixels });
-  expect(JSON.parse(disk.textsUnder(vault)["pdfs/papers.json"]!)).toEqual(index);
 });

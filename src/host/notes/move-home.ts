@@ -6,7 +6,13 @@ import { uniqueBy } from "../../base/maps";
 import { pictureFolder } from "../../reading/notes/citation-block";
 import { formatFileId } from "../../reading/notes/file-identity";
 import { idInAnchors } from "../../reading/notes/note-copies";
-import { emptyPaperIndex, paperDetailsIn, withMissingPapers, withoutPapersOf } from "../../reading/notes/paper-index";
+import {
+  emptyPaperIndex,
+  fingerprintsIn,
+  paperDetailsIn,
+  withMissingPapers,
+  withoutPapersOf,
+} from "../../reading/notes/paper-index";
 import { pictureIdIn } from "../../reading/notes/picture-names";
 import { ignoring } from "../../wire/failures";
 import { standaloneSeasonName } from "../library/built-in-sessions";
@@ -119,8 +125,10 @@ async function copyPaperLists({ paperIndexes: indexes }: HomeServices, { from, t
     const target = samePlace({ from, to }, source);
     const [former, present] = await Promise.all([indexes.read(source), indexes.read(target)]);
     if (!former) continue;
+    // A paper that has been removed keeps its fingerprint, so that no other PDF inherits its notes.
     const taken = new Set([
       ...(await indexes.links(target)).keys(),
+      ...fingerprintsIn(present ?? emptyPaperIndex).keys(),
       ...paperDetailsIn(present ?? emptyPaperIndex).keys(),
     ]);
     const links = [...(await indexes.links(source))].flatMap(([id, [link]]) =>

@@ -320,18 +320,18 @@ describe("a name that is in use in the new folder", () => {
     expect(reader.disk.textsUnder(vault)).toEqual({ "sketch.png": other });
   });
 
-  it.each([["is listed", { details: { "harbour-lamps": { title: "Oil" } } }]])(
-    "by another PDF that %s keeps the two papers apart",
-    async (_, fields) => {
-      const other = listOf({ fingerprints: { "harbour-lamps": "1-other" }, ...fields });
-      const reader = await openHomes();
-      await reader.add(await reader.lamps(), "LAMPS");
-      reader.disk.put(`${vault}/${list}`, other);
-      await choose(reader);
-      expect(reader.disk.textsUnder(vault)).toEqual({ [list]: other });
-      expect(world.messages.at(-1)).toBe(stayed("Harbour Lamps.md: The new folder has another PDF of this name."));
-    },
-  );
+  it.each([
+    ["is listed", { details: { "harbour-lamps": { title: "Oil" } } }],
+    ["has been removed from the list", {}],
+  ])("by another PDF that %s keeps the two papers apart", async (_, fields) => {
+    const other = listOf({ fingerprints: { "harbour-lamps": "1-other" }, ...fields });
+    const reader = await openHomes();
+    await reader.add(await reader.lamps(), "LAMPS");
+    reader.disk.put(`${vault}/${list}`, other);
+    await choose(reader);
+    expect(reader.disk.textsUnder(vault)).toEqual({ [list]: other });
+    expect(world.messages.at(-1)).toBe(stayed("Harbour Lamps.md: The new folder has another PDF of this name."));
+  });
 });
 
 describe("the pictures in the former folder", () => {

@@ -10,6 +10,7 @@ import {
   emptyPaperIndex,
   fingerprintsIn,
   paperDetailsIn,
+  withIndexValues,
   withMissingPapers,
   withoutPapersOf,
 } from "../../reading/notes/paper-index";
@@ -135,8 +136,11 @@ async function copyPaperLists({ paperIndexes: indexes }: HomeServices, { from, t
       link && !taken.has(id) ? { ...link, id } : [],
     );
     const added = withoutPapersOf(former, present ?? emptyPaperIndex);
+    // Two lists agree on a paper by its first fingerprint, whereas its link has that of the PDF's present version.
     if (links.length > 0 || paperDetailsIn(added).size > 0)
-      await indexes.linkAll(target, links, (papers) => withMissingPapers(papers, added));
+      await indexes.linkAll(target, links, (papers) =>
+        withIndexValues(withMissingPapers(papers, added), "fingerprints", [...fingerprintsIn(added)]),
+      );
   }
 }
 

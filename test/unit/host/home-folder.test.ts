@@ -371,6 +371,17 @@ describe("the lists of papers", () => {
     );
   });
 
+  it("still agree on a paper whose PDF has been replaced by another version", async () => {
+    const reader = await openHomes();
+    await reader.add(await reader.lamps(), "LAMPS");
+    reader.disk.put("/reader/final.pdf", "%PDF-1.4 The final version");
+    await reader.services.paperIndexes.link(uri(`${home}/${list}`), "harbour-lamps", uri("/reader/final.pdf"));
+    await choose(reader);
+    const papers = await reader.services.library.standalone();
+    expect(await Promise.all(papers.map(reader.wordsOn))).toEqual([{ [`${vault}/${lampsFile}`]: ["LAMPS"] }]);
+    expect(await linksIn(reader, `${vault}/${list}`)).toEqual({ "harbour-lamps": "/reader/final.pdf" });
+  });
+
   it("give it the PDFs that are attached to sessions, unless it has its own", async () => {
     const index = "spring (club)/papers.json";
     const reader = await withNoteOnBoats("OLD", {

@@ -72,7 +72,7 @@ export class PairWriter implements vscode.Disposable {
     return this.#present.has(String(markdown));
   }
 
-  /** Writes the anchors and then the Markdown. If the second write fails, any earlier anchors are restored. */
+  /** Writes the anchors and then the Markdown. If the second write fails, the first is undone. */
   write(place: NotePlace, edit: PairEdit, detailsOf: DetailsLookup): Promise<void> {
     const { files } = place;
     return this.guard(files.markdown, async () => {
@@ -165,10 +165,10 @@ export class PairWriter implements vscode.Disposable {
 
   /**
    * Restores the anchors after the Markdown could not be written, unless either file has changed since. A first save
-   * has none to restore, and leaves its new anchors file.
+   * leaves an empty anchors file, which counts as none. Deleting it could lose what another window is writing there.
    */
   async #rollBack({ markdown, anchors }: NoteFiles, { before, written }: AnchorsWrite): Promise<void> {
-    if (before.anchors === "" || (await this.#disk.read(markdown)) !== before.markdown) return;
+    if ((await this.#disk.read(markdown)) !== before.markdown) return;
     await this.#files.change(anchors, (text) => (text === written ? before.anchors : text));
   }
 

@@ -1,6 +1,6 @@
 // The order in which a save writes its files, and what it undoes when one of those writes fails.
-import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
-import type { NoteChange } from "../../../src/reading/notes/note-change";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import type { AddedNote, NoteChange } from "../../../src/reading/notes/note-change";
 import { world } from "../../stand-in/vscode";
 import { openBareStore } from "./bare-store";
 import { secret } from "./harbour-notes";
@@ -13,10 +13,14 @@ const markdown = "/club/spring/9-test.md";
 const anchors = "/club/spring/9-test.anchors.json";
 const picture = "pictures/n-a.pasted.png";
 
-const add = (id: string, body: string): NoteChange => ({
-  kind: "add",
-  note: { id, kind: "note", done: false, target: { session: "" }, body },
+const noteSaying = (id: string, body: string): AddedNote => ({
+  id,
+  kind: "note",
+  done: false,
+  target: { session: "" },
+  body,
 });
+const add = (id: string, body: string): NoteChange => ({ kind: "add", note: noteSaying(id, body) });
 const addWithPicture = add("n-2", `![](../${picture})`);
 
 /** Starts with the note "n-1" in the group's file, and a picture in the personal folder. */
@@ -77,15 +81,43 @@ it.each([`/club/${picture}`, anchors, markdown])("a failure to write %s leaves e
   expect(disk.textsUnder("")).toEqual(before);
 });
 
-it("a first save that fails leaves only its anchor, which does not hinder another attempt", async () => {
-  const { disk, store, entry, files, failWriteTo } = await start();
-  const save = () => store.change(entry, files.personal, add("n-2", "Second"));
-  failWriteTo(files.personal.markdown.path);
-  await expect(save()).rejects.toThrow("Could not save the note");
-  expect(Object.keys(disk.textsUnder("/reader/spring"))).toEqual(["9-test.anchors.json"]);
-  disk.beforeRequest = () => {};
-  expect(await save()).toMatchObject({ body: "Second" });
-  expect(world.messages).toEqual([]);
+describe("a first save that fails", () => {
+  const quoting: AddedNote = {
+    ...noteSaying("n-1", "Mine"),
+    citation: { reading: "one", page: "1", quotation: "Chosen words", around: { prefix: "", suffix: "", start: 0 } },
+  };
+
+  function startWithoutFiles() {
+    const bare = openBareStore();
+    onTestFinished(bare.close);
+    const failing = async (save: () => Promise<unknown>): Promise<void> => {
+      bare.disk.readOnly.push(markdown);
+      await expect(save()).rejects.toThrow("Could not save the note");
+      bare.disk.readOnly.pop();
+    };
+    return { ...bare, failing };
+  }
+
+  it("leaves nothing of a new note in the group's folder", async () => {
+    const { disk, store, entry, files, failing } = startWithoutFiles();
+    await failing(() => store.change(entry, files.group, { kind: "add", note: quoting }));
+    expect(Object.values(disk.textsUnder("/club")).join("")).toBe("");
+  });
+
+  it("leaves nothing there of a personal note that was to be shared", async () => {
+    const { disk, store, entry, files, failing, notesIn } = startWithoutFiles();
+    await store.change(entry, files.personal, { kind: "add", note: quoting });
+    await failing(() => store.move({ entry, files: files.personal }, { entry, files: files.group }, "n-1", {}));
+    expect(Object.values(disk.textsUnder("/club")).join("")).toBe("");
+    expect(await notesIn("personal")).toMatchObject([{ citation: quoting.citation }]);
+  });
+
+  it.each(["n-1", "n-2"])("does not make the file look missing when %s is saved next", async (id) => {
+    const { store, entry, files, failing, notesIn } = startWithoutFiles();
+    await failing(() => store.change(entry, files.group, add("n-1", "First")));
+    await store.change(entry, files.group, add(id, "Second"));
+    expect([await notesIn("group"), world.messages]).toMatchObject([[{ id, body: "Second" }], []]);
+  });
 });
 
 it("a rollback keeps what another window wrote to the anchors before the save was retried", async () => {

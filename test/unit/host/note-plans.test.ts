@@ -2,7 +2,7 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { detailsFor } from "../../../src/host/notes/plans/file-details";
-import { editOfNote } from "../../../src/host/notes/plans/file-edits";
+import { decideDeletion, editOfNote, withAdded } from "../../../src/host/notes/plans/file-edits";
 import type { Access, Plan, Snapshot } from "../../../src/host/notes/plans/plan";
 import { planChange, planDroppedPictures, routeOf } from "../../../src/host/notes/plans/plan-change";
 import {
@@ -18,7 +18,7 @@ import {
   withDoubtfulNotes,
   writtenCopy,
 } from "../../../src/host/notes/plans/plan-move";
-import { divideNotes, withoutPrivateContext } from "../../../src/host/notes/plans/sharing";
+import { divideNotes, picturesFor, withoutPrivateContext } from "../../../src/host/notes/plans/sharing";
 import { type Note, summaryStep } from "../../../src/reading/model/note";
 import { notesOfBothSides } from "../../../src/reading/notes/git-conflict";
 import { addNotes } from "../../../src/reading/notes/notes";
@@ -134,7 +134,53 @@ it.each<[Access, boolean]>([
   }
 });
 
+describe("the private text around a passage", () => {
+  const beside = targets["words before private text"];
+  const within = { ...targets["private words"], quote: { ...targets["private words"].quote!, suffix: " lasted" } };
+
+  it.each([
+    ["is private", noteOf("Mine #private", { target: beside })],
+    ["is on private words", noteOf("Mine", { target: within })],
+  ])("stays with a new note that %s", (_, note) => {
+    expect(withoutPrivateContext({ kind: "add", note }, session)).toEqual({ kind: "add", note });
+  });
+
+  it.each([
+    ["public words", beside, ""],
+    ["private words", within, " lasted"],
+  ])("stays with a note that is reattached to %s only if those are private", (_, target, suffix) => {
+    expect(withoutPrivateContext({ kind: "edit", id: "n-1", fields: { target } }, session)).toMatchObject({
+      fields: { target: { quote: { exact: target.quote!.exact, suffix } } },
+    });
+  });
+});
+
+it.each<[Access, readonly string[]]>([
+  ["personal", ["n-a.pasted.png"]],
+  ["formerly personal", ["n-a.pasted.png"]],
+  ["shared", []],
+])("a picture in a comment goes to a %s file as %j", (access, names) => {
+  expect(picturesFor(noteOf(`%% ${pictureIn("personal", "a")} %%`), fileOf(access))).toEqual(names);
+});
+
+it("a change in a personal file needs no picture to be copied", () => {
+  const change = { kind: "add", note: noteOf(pictureIn("personal", "a")) } as const;
+  expect(planChange(change, personal, personal)).toEqual([{ kind: "change", place: personal, change }]);
+});
+
 describe("a change in a group's file", () => {
+  it.each([
+    { kind: "edit", id: "n-1", fields: { body: "" } },
+    { kind: "delete", id: "n-1" },
+  ] as const)("moves nothing if the $kind leaves no note", (change) => {
+    expect(routeOf(change, [noteOf("Mine #private")], session)).toEqual({ to: "same file" });
+  });
+
+  it("withdraws no picture of another note", () => {
+    const before = fileOf("shared", [noteOf("Mine"), noteOf(pictureIn("shared", "a"), { id: "n-2" })]);
+    expect(planDroppedPictures(before, "n-1", noteOf("Edited"))).toEqual([]);
+  });
+
   it("that makes a note private takes the other private notes along, and no public one", () => {
     const notes = [noteOf("Mine"), noteOf("Open", { id: "n-2" }), noteOf("Hidden", { id: "n-3", isExposed: true })];
     const route = routeOf({ kind: "edit", id: "n-1", fields: { body: "Mine #private" } }, notes, session);
@@ -159,11 +205,36 @@ describe("a change in a group's file", () => {
   });
 });
 
-it("an edit that is retried keeps what another window has written since its first attempt", () => {
-  const saying = (body: string) => addNotes(noTexts, session, [noteOf(body)])!;
-  const edit = editOfNote(session, { id: "n-1", body: "Ours", at: "2022" });
-  const attempts = ["First", "First", "Theirs"].map((body) => edit(saying(body), "markdown").markdown);
-  expect(attempts.map((text) => /Ours|Theirs/.exec(text)?.[0])).toEqual(["Ours", "Ours", "Theirs"]);
+describe("an edit that is retried", () => {
+  const saying = (body: string, fields: Partial<Note> = {}) =>
+    addNotes(noTexts, session, [noteOf("Above", { id: "n-0" }), noteOf(body, fields)])!;
+  const ours = { id: "n-1", body: "Ours", at: "2022" };
+
+  it("keeps what another window has written since its first attempt", () => {
+    const edit = editOfNote(session, ours);
+    const attempts = ["First", "First", "Theirs"].map((body) => edit(saying(body), "markdown").markdown);
+    expect(attempts.map((text) => /Ours|Theirs/.exec(text)?.[0])).toEqual(["Ours", "Ours", "Theirs"]);
+  });
+
+  it("still applies if the other window has changed only another field", () => {
+    const edit = editOfNote(session, ours);
+    edit(saying("First"), "markdown");
+    expect(edit(saying("First", { kind: "question" }), "markdown").markdown).toContain("Ours");
+  });
+
+  it("is merged with the other window's text if it says where it started", () => {
+    const edit = editOfNote(session, { ...ours, base: noteOf("First") });
+    edit(saying("First"), "markdown");
+    expect(edit(saying("Theirs"), "markdown").markdown).toMatch(/^(?=.*Ours).*Theirs/s);
+  });
+});
+
+it("a deleted note is put back as it was typed, although another file has had a deletion since", () => {
+  const [typed, other] = ["1", "2"].map((id) => ({ markdown: `## My *own* label ^n-${id}\n\nMine\n`, anchors: "" }));
+  const deletions = [decideDeletion(typed!, session, { id: "n-1" })!, decideDeletion(other!, session, { id: "n-2" })!];
+  const { note, after } = deletions[0]!;
+  const { texts } = withAdded({ markdown: after, anchors: "" }, session, [{ ...note, at: "2022" }], deletions);
+  expect(texts.markdown).toBe(typed!.markdown);
 });
 
 describe("a move", () => {
@@ -210,6 +281,7 @@ describe("a move", () => {
   it("keeps both texts if an earlier attempt has left another at the destination", () => {
     const move = share(noteOf("Mine"));
     expect(planMerge(move, noteOf("Mine, extended"))).toEqual([]);
+    expect(planMerge(share(noteOf("One\n\nTwo")), noteOf("One\n\nOther\n\nTwo"))).toEqual([]);
     expect(described(planMerge(move, noteOf("Other")))).toEqual([expect.stringMatching(/^edit(?=.*Mine).*Other/s)]);
   });
 
@@ -227,6 +299,7 @@ describe("a move to the personal folder", () => {
   it("takes along the text that may belong to a private note, and tags it", () => {
     const from = fileOf("shared", [tagged, doubtful, open]);
     expect(withDoubtfulNotes([open], from)).toEqual([open]);
+    expect(withDoubtfulNotes([open, tagged], from)).toEqual([open, tagged, doubtful]);
     expect(described(planPersonalCopies(withDoubtfulNotes([tagged], from), from, personal))).toEqual([
       "append to personal: Mine #private,Doubtful\n\n#private",
     ]);
@@ -241,12 +314,14 @@ describe("a move to the personal folder", () => {
     expect(inOrderOfRemoval([commented, doubtful, open, tagged])).toEqual([commented, open, doubtful, tagged]);
   });
 
-  it.each([
+  it.each<[string | undefined, string, string]>([
     ["Doubtful", "Doubtful\n\n#private", "Doubtful"],
     ["Doubtful, and edited since", "Doubtful\n\n#private", "Doubtful"],
     ["Doubtful", "Another text", "Another text"],
+    ["Doubtful\n", "Doubtful\n\n#private", "Doubtful\n"],
+    [undefined, "Doubtful\n\n#private", "Doubtful"],
   ])("expects to remove only text that was copied: %j, copied as %j", (current, copied, expected) => {
-    const from = fileOf("shared", [{ ...doubtful, body: current }]);
+    const from = fileOf("shared", current === undefined ? [open] : [open, { ...doubtful, body: current }]);
     const to = fileOf("personal", [{ ...doubtful, body: copied }]);
     expect(described(planRemovalOfCopied(doubtful, from, to))).toEqual([`remove from shared: ${expected}`]);
   });
@@ -267,6 +342,12 @@ describe("a note that leaves a group's file", () => {
     const place = fileOf("shared", [version], "copy");
     const copy = { original: shared, place, contents: place, anchors: [place.files.anchors] };
     expect(described(planRemovalFromCopy(note, copy, destination))).toEqual(steps);
+  });
+
+  it("takes along the pictures that only a conflict copy showed", () => {
+    const texts = { ...noTexts, markdown: pictureIn("shared", "a") };
+    const copy = { original: shared, place: shared, contents: { texts, notes: [] }, anchors: [] };
+    expect(planRemovalFromCopy(note, copy, undefined)).toMatchObject([{ before: texts.markdown }]);
   });
 
   it("goes no further if it has disappeared from its destination", () => {

@@ -1,0 +1,137 @@
+// A note store for Ada, a member of a club. Unlike the bare store, it knows the three notes folders as a whole, serves
+// any number of sessions, and lets a test change a session's folders. It starts the fake clock.
+import { onTestFinished, vi } from "vitest";
+import type { SessionEntry } from "../../../src/host/library/catalogue";
+import type { NoteFolder, NoteFolderList } from "../../../src/host/library/note-folders";
+import { ReadingFingerprints } from "../../../src/host/library/papers/reading-fingerprints";
+import type { NoteLayout } from "../../../src/host/notes/note-index";
+import { NoteStore } from "../../../src/host/notes/note-store";
+import { FileCache } from "../../../src/host/platform/file-cache";
+import { parentOf } from "../../../src/host/platform/files";
+import type { Session } from "../../../src/reading/model/session";
+import { addNotes, type NewNote } from "../../../src/reading/notes/notes";
+import { withPaperDetails } from "../../../src/reading/notes/paper-details";
+import { Disposable, EventEmitter, Uri } from "../../stand-in/basics";
+import { MemoryDisk } from "../../stand-in/memory-disk";
+import { workspace, world } from "../../stand-in/vscode";
+import { harbourEntry } from "./harbour-notes";
+
+export const uri = (path: string) => Uri.file(path) as never;
+
+/** The names of the files of `harbourEntry`, without their endings. */
+export const stems = {
+  group: "/club/spring/9-test.ada",
+  personal: "/reader/spring/9-test",
+  bo: "/club/spring/9-test.bo",
+};
+
+export const filesAt = (stem: string) => ({ markdown: uri(`${stem}.md`), anchors: uri(`${stem}.anchors.json`) });
+
+export const folderAt = (path: string, kind: NoteFolder["kind"]): NoteFolder => ({
+  uri: uri(path),
+  kind,
+  member: kind === "workspace" ? "ada" : "",
+});
+
+export const noteOf = (id: string, body: string, fields: Partial<NewNote> = {}): NewNote => ({
+  id,
+  kind: "note",
+  done: false,
+  target: { session: "" },
+  body,
+  created: "2021",
+  modified: "2021",
+  ...fields,
+});
+
+const { publicVersion: _, ...openSession } = harbourEntry.session;
+
+/** Returns another session on the same paper as `harbourEntry`, with no private text. */
+export const entryNamed = (id: string, fields: Partial<SessionEntry> = {}, changes: Partial<Session> = {}) =>
+  ({
+    ...harbourEntry,
+    uri: `file:///sessions/${id}.md`,
+    pdf: undefined,
+    session: { ...openSession, id, fileName: `${id}.md`, ...changes },
+    ...fields,
+  }) as SessionEntry;
+
+interface FileOptions {
+  readonly entry?: SessionEntry;
+  readonly id?: string;
+  readonly isSecondary?: boolean;
+}
+
+/** Returns a pair of files with these notes, by path. The reader's own by default, and Bo's if its name has ".bo". */
+export function filesWith(stem: string, notes: readonly NewNote[], options: FileOptions = {}): Record<string, string> {
+  const { session } = options.entry ?? harbourEntry;
+  const member = /\.(ada|bo|cy)\b/.exec(stem)?.[1];
+  const id = options.id ?? ["spring", session.id, member ?? []].flat().join("/");
+  const plain = addNotes({ markdown: "", anchors: "" }, session, notes)!;
+  const { markdown, anchors } = withPaperDetails(plain, session, {
+    linkBase: "vscode://idsrg",
+    isSecondary: options.isSecondary,
+    id,
+  });
+  return { [`${stem}.md`]: markdown, [`${stem}.anchors.json`]: anchors };
+}
+
+export function openMemberStore(...contents: readonly Readonly<Record<string, string>>[]) {
+  vi.useFakeTimers().setTimerTickMode("nextTimerAsync");
+  const disk = new MemoryDisk();
+  for (const [path, text] of contents.flatMap((each) => Object.entries(each))) disk.put(path, text);
+  Object.assign(world, { disk, settings: {}, folder: undefined, messages: [], problems: new Map() });
+  const group = folderAt("/club/spring", "workspace");
+  const own: NoteFolderList = [folderAt("/reader/spring", "personal"), folderAt("/former/spring", "elsewhere")];
+  let folders: NoteFolderList = [group, ...own];
+  const roots = folders.map((folder) => ({ ...folder, uri: parentOf(folder.uri) }));
+  const layoutChanged = new EventEmitter<void>();
+  const layout: NoteLayout = {
+    home: uri("/reader"),
+    roots,
+    usedRoots: new Set(roots.map((root) => String(root.uri))),
+    isApart: () => false,
+    placeOf: (folder) => folder,
+    foldersOf: ({ origin }) => (origin === "workspace" ? folders : own),
+    groupFolderOf: ({ origin }) => (origin === "workspace" ? group : undefined),
+    audienceOf: ({ kind }) => (kind === "workspace" ? "group" : "personal"),
+    onDidChange: layoutChanged.event,
+  };
+  const log = { warn: () => {}, error: () => {} };
+  const cache = new FileCache(log);
+  const store = new NoteStore({
+    files: cache,
+    layout,
+    versions: { tryRecord: async () => {} } as never,
+    log: log as never,
+    linkBase: "vscode://idsrg",
+    prepare: async (same) => same,
+    pdfOf: async () => undefined,
+    fingerprints: new ReadingFingerprints(async () => undefined),
+  });
+  onTestFinished(() => {
+    Disposable.from(store, cache).dispose();
+    Object.assign(workspace, { textDocuments: [] });
+    vi.useRealTimers();
+  });
+  return {
+    disk,
+    cache,
+    store,
+    index: store.index,
+    read: (path: string): string => disk.textsUnder("")[path.slice(1)] ?? "",
+    notesAt: async (stem: string) => (await store.index.readFile(filesAt(stem), harbourEntry)).notes,
+    /** Lets the watchers and the index catch up. */
+    settle: () => vi.advanceTimersByTimeAsync(1000),
+    setFolders: (list: NoteFolderList): void => {
+      folders = list;
+      layoutChanged.fire();
+    },
+    /** Gives a file unsaved edits in an editor, and returns its document. */
+    typeInto: (path: string, text: string) => {
+      const document = { uri: Uri.file(path), isDirty: true, getText: () => text };
+      Object.assign(workspace, { textDocuments: [document] });
+      return document;
+    },
+  };
+}

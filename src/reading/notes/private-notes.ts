@@ -96,7 +96,8 @@ function scopeAfter(part: Part, before: Scope, isClosedBelow: (opening: string) 
   if (!unclosed) return { section };
   // A stray mark hides only the rest of its note. One on a line of its own at the very end is meant for what follows.
   const isLastLine = text.slice(text.lastIndexOf("\n", unclosed.from) + 1).trim() === unclosed.opening;
-  const isStray = part.kind === "note" && !isLastLine && !isClosedBelow(unclosed.opening);
+  const isOpenedAbove = before.comment !== undefined && unclosed.from === 0;
+  const isStray = part.kind === "note" && !isOpenedAbove && !isLastLine && !isClosedBelow(unclosed.opening);
   return { section, comment: isStray ? undefined : unclosed.opening };
 }
 

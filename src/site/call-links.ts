@@ -106,6 +106,14 @@ export const redactCalls = (text: string, calls: RegExp): string =>
       .replace(/[^\s|]+/g, (word) => (decoded(word).search(calls) < 0 ? word : withheldText)),
   );
 
+/** Any word after a label may be the password, but only in a line or cell that gives the call's details. */
+const redactPasswords = (text: string): string =>
+  text.replace(/[^|\r\n]+/g, (part) =>
+    part.includes(withheldText) || callCredential.test(part) || leadingValue.test(part) || /^\W*passcode/i.test(part)
+      ? redactCredentials(part, wordAfterLabel)
+      : part,
+  );
+
 /** Redacts only the paragraphs about a call, since a session's own text may well discuss passwords. */
 export function redactCallParagraphs(text: string, calls: RegExp): string {
   // A password that opens the text continues `where`.
@@ -115,7 +123,7 @@ export function redactCallParagraphs(text: string, calls: RegExp): string {
       decoded(paragraph).search(calls) >= 0 ||
       callWords.test(paragraph) ||
       (isAboutCall && leadingCredential.test(paragraph));
-    return isAboutCall ? redactCalls(paragraph, calls) : paragraph;
+    return isAboutCall ? redactPasswords(redactCalls(paragraph, calls)) : paragraph;
   });
   // A link may be defined in another paragraph.
   return redactLinks(redacted, calls, readReferences(text));

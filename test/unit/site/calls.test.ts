@@ -179,6 +179,12 @@ describe("in a file for a public repository", () => {
     [`Join https://safelinks.example/?url=${encodeURIComponent(link)} today`, `Join ${withheld} today`],
     ["|Zoom|https://zoom&#46;us/j/1|Boats|", `|Zoom|${withheld}|Boats|`],
     ["Password: tulip\n\nWords.", "Password: (not published)\n\nWords."],
+    [`Join ${link} (password tulip).`, `Join ${withheld} (password (not published)).`],
+    [`${link}\n\nPasscode tulip`, `${withheld}\n\nPasscode (not published)`],
+    [`${link}\nPassword is tulip`, `${withheld}\nPassword is (not published)`],
+    ["The Zoom passcode is tulip.", "The Zoom passcode is (not published)."],
+    [`| Password hashing | ${link} pin tulip |`, `| Password hashing | ${withheld} pin (not published) |`],
+    ["Some teams share a password manager.", "Some teams share a password manager."],
     [`> ${link}\n>\n> The password: tulip`, `> ${withheld}\n>\n> The password: (not published)`],
     [
       `${link}\nKnock twice. \nWait.\nThe password: tulip`,

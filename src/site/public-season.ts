@@ -84,7 +84,7 @@ export async function publishableSeason(
   const isWithheld: WithheldTest = (passage) =>
     source.isWithheld(passage) || (redacted !== written && repeatsCall(passage));
   const isPublished = publishedIn([season, ...guides].flatMap(({ sessions }) => sessions));
-  const notes = await readSeasonNotes(source, season, guides, registry, { isWithheld, isPublished }, withoutCalls);
+  const notes = await readSeasonNotes(source, season, guides, registry, { isWithheld, isPublished }, filter);
   const files = new SeasonFiles({ folder, path, season, pages, revealsCall, isForMembers });
   const about = `${ownText}\n\n${files.about()}`.trim();
   const material = (): Disclosure =>
@@ -328,7 +328,7 @@ async function readSeasonNotes(
   guides: readonly Season[],
   registry: LabRegistry,
   known: KnownText,
-  withoutCalls: CallFilter["withoutCalls"],
+  { withoutCalls }: CallFilter,
 ): Promise<SeasonNotes> {
   const notesFolder = join(projectRootOf(folder), "notes", folderName(folder));
   const shared = await readSharedNotes(folder, names, season, (id, texts) => notesOnPrivateParts(id, texts, guides));
@@ -341,8 +341,9 @@ async function readSeasonNotes(
   for (const session of season.sessions) {
     const all = shared.bySession.get(session.id) ?? [];
     const chosen = mayPublish(season, "notes") ? publicNotes(all, { ...known, isGone: goneFrom(session) }) : [];
-    const shown = withoutCalls(chosen);
-    hadCalls ||= shown !== chosen;
+    const redacted = withoutCalls(chosen);
+    hadCalls ||= redacted !== chosen;
+    const shown = mayPublish(season, "call-links") ? chosen : redacted;
     withheldCount += all.length - shown.length;
     const inComments = all.filter(({ coveredBy }) => coveredBy === "comment");
     if (mayPublish(season, "notes") && inComments.length > 0) commented.push(describeCommented(inComments, session));

@@ -116,6 +116,12 @@ describe("a shared note", () => {
     expect(site.disclosure().withheld).toEqual([expect.stringMatching(/^Call links/)]);
   });
 
+  it("with the season's only call has that call listed as public, if calls are published", async () => {
+    const site = await publish("publish: [notes, call-links]", { [`${notesPath}.md`]: `## Note ^n-a\n\nAt ${link}` });
+    expect(site.disclosure().published).toContain("Call links and their passcodes");
+    expect(site.markdown()).toContain(`At ${link}`);
+  });
+
   it.each([
     [
       "notes",

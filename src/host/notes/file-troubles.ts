@@ -215,7 +215,7 @@ export class FileTroubles implements vscode.Disposable {
     if (folder.kind !== "personal") return files.markdown;
     const last = this.#lastSeen.get(String(files.anchors)) ?? files.markdown;
     const place = vscode.Uri.joinPath(parentOf(last), baseName(chosen));
-    return (await exists(place)) ? files.markdown : place;
+    return this.#store.index.isSearched(folder, place) && !(await exists(place)) ? place : files.markdown;
   }
 
   #describeMissing({ session }: SessionEntry, { file, files, noteIds }: MissingFile): string {

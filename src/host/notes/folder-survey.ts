@@ -143,7 +143,7 @@ export class FolderSurvey {
 
   /** Whether a file lies where the survey looks. */
   covers(file: vscode.Uri): boolean {
-    if (file.scheme !== this.#root.scheme || !contains(this.#root, file)) return false;
+    if (file.scheme !== this.#root.scheme || !contains(this.#root, file) || !isSurveyed(baseName(file))) return false;
     const names = file.path.slice(this.#root.path.length).split("/").filter(Boolean).slice(0, -1);
     return names.every((_, at) => this.#isEntered(vscode.Uri.joinPath(this.#root, ...names.slice(0, at + 1))));
   }
@@ -171,7 +171,7 @@ export class FolderSurvey {
 
   /** Catches up with a file that has appeared, changed or gone. */
   update(file: vscode.Uri): void {
-    if (!isSurveyed(baseName(file)) || !this.covers(file)) return;
+    if (!this.covers(file)) return;
     void this.#queue.run(async () => {
       const before = this.#sightings.get(file.toString());
       this.#record(file, await this.#options.files.read(file));

@@ -113,6 +113,12 @@ describe("a missing file", () => {
     ]);
   });
 
+  it.each(["/trash/.Mine.md", "/reader/archive/.Mine.md"])("gives up the hidden name of %s", async (hidden) => {
+    const { answer, bodies, textAt, written } = await lose(undefined, hidden);
+    await answer(["Locate", "Move It Back"], hidden);
+    expect([await bodies(), textAt(), textAt(hidden)]).toEqual([["First", "Second"], written, undefined]);
+  });
+
   it("is adopted where it is, if the reader locates it in the notes folder", async () => {
     const { answer, bodies, textAt } = await lose(undefined, "/reader/archive/Mine.md", () => "# Mine\n\nRewritten\n");
     expect(await answer(["Locate"], "/reader/archive/Mine.md")).toHaveLength(1);

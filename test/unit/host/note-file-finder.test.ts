@@ -204,6 +204,11 @@ describe("the survey of a vault", () => {
     expect(files.map((file) => survey.covers(file))).toEqual([true, true, false]);
   });
 
+  it("does not cover a file that it would never read", () => {
+    const { survey } = start({});
+    expect([at(".Mine.md"), at("Mine.txt")].map((file) => survey.covers(file))).toEqual([false, false]);
+  });
+
   it("finds a file of which a crash has left only the draft", async () => {
     vi.setTimerTickMode("nextTimerAsync");
     const { survey, found } = start({ "../archive/.Mine.md.deadbeef.tmp": markdown(s1, "n-1") });

@@ -74,6 +74,9 @@ export class EventEmitter<T> {
 }
 
 export class FileSystemError extends Error {
+  static FileNotFound = (uri: Uri): FileSystemError => new FileSystemError("FileNotFound", uri);
+  static NoPermissions = (uri: Uri): FileSystemError => new FileSystemError("NoPermissions", uri);
+
   constructor(
     readonly code: string,
     uri: Uri,

@@ -240,6 +240,7 @@ export const TabInputText = ThemeIcon;
 export const CodeActionKind = {};
 export const ConfigurationTarget = { Global: 1 };
 export const DiagnosticSeverity = {};
+export const FilePermission = { Readonly: 1 };
 export const FileType = { File: 1, Directory: 2, SymbolicLink: 64 };
 export const ProgressLocation = {};
 export const QuickInputButtons = { Back: {} };

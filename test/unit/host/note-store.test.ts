@@ -274,7 +274,7 @@ describe("an earlier version", () => {
     const [, hash, , ...rest] = uri.path.split("/");
     const climbing = uri.with({ path: ["", hash, "..", ...rest].join("/") });
     const requests = machine.disk.requests.length;
-    await expect(services.versionFiles.readFile(climbing)).rejects.toThrow("FileNotFound");
+    await expect(services.versionFiles.readFile(climbing)).rejects.toMatchObject({ code: "FileNotFound" });
     expect(machine.disk.requests).toHaveLength(requests);
     machine.disk.put(`${folder.path}/${version.name}`, "Torn");
     await expect(services.versionFiles.readFile(uri)).rejects.toThrow("damaged");

@@ -11,13 +11,7 @@ import { MemoryDisk } from "../../stand-in/memory-disk";
 import { workspace, world } from "../../stand-in/vscode";
 import { harbourEntry, targets } from "./harbour-notes";
 
-vi.mock("vscode", async () => {
-  const standIn = await import("../../stand-in/vscode");
-  const errorsOf = (code: string) => (file: Uri) => new standIn.FileSystemError(code, file);
-  const factories = { FileNotFound: errorsOf("FileNotFound"), NoPermissions: errorsOf("NoPermissions") };
-  const FileSystemError = Object.assign(standIn.FileSystemError, factories);
-  return { ...standIn, FileSystemError, FilePermission: { Readonly: 1 } };
-});
+vi.mock("vscode", () => import("../../stand-in/vscode"));
 
 const uri = (path: string) => Uri.file(path) as never;
 const path = "/reader/IDSRG Notes/spring/1-boats.Bo.md";

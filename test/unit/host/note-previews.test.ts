@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { writeRunLink } from "../../../src/wire/link-text";
 import { describeNoteTarget, notePreview } from "../../../src/host/notes/note-previews";
 import { noteWithHtml } from "../../../src/host/notes/rendered-notes";
+import { decodeLinkedRuns } from "../../../src/host/notes/run-links";
 import { allSessions } from "../../../src/host/library/catalogue";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { paxos } from "../../../src/labs/index";
@@ -74,8 +75,45 @@ it("a link to a shared run carries its steps, and a truncated link is dropped", 
 
 it.each([
   ["# Title\n\nIn short.", "In short."],
+  ["## Title\n\nIn short.", "In short."],
+  ["  \n# Title\nIn short.", "In short."],
+  ["C# is short.\nThen more", "C# is short."],
   ["# Only a title", "Only a title"],
   ["#tag first\nThen more", "#tag first"],
 ])("the summary %j is labelled %j", (body, label) =>
   expect(notePreview({ ...noteOf(body), answers: summaryStep }, entry)).toBe(label),
 );
+
+const quoting = (exact: string) => ({ session: "s2", quote: { exact, prefix: "", suffix: "", start: 0 } });
+const paper = entry.session.readings[0]!;
+const citation = { reading: paper.id, page: "7", quotation: "" };
+const point = entry.session.points[1]!;
+
+it.each<[string, Partial<Note>, string, string]>([
+  ["a passage", { target: quoting("A decree") }, "A decree", "“A decree”"],
+  ["a page", { citation }, "…", `${paper.title}, p. 7`],
+  [
+    "a paper's words",
+    { citation: { ...citation, quotation: "A ledger" } },
+    "A ledger",
+    `“A ledger”, ${paper.title}, p. 7`,
+  ],
+  ["a reading that is gone", { citation: { ...citation, reading: "gone" } }, "…", "gone, p. 7"],
+  ["a discussion point", { target: { session: "s2", point: point.id }, citation }, "…", point.text],
+  ["the whole session", {}, "…", ""],
+  ["the summary", { answers: summaryStep }, "…", "Summary"],
+])("a note without words, on %s, is described by its place", (_, fields, label, place) => {
+  const note = { ...noteOf(""), ...fields };
+  expect([notePreview(note, entry), describeNoteTarget(note, entry)]).toEqual([label, place]);
+});
+
+it("a blank note is not rendered, and the comments that a card quotes are not rendered again", async () => {
+  const exposed = { ...noteOf("Open <!-- private -->aside<!-- /private -->"), exposedComments: ["aside"] };
+  expect((await noteWithHtml(entry, noteOf(" \n"))).html).toBeUndefined();
+  expect((await noteWithHtml(entry, exposed)).html?.match(/Open|aside/g)).toEqual(["Open"]);
+});
+
+it("a link to a scenario carries no run of its own", async () => {
+  const href = "vscode://idsrg.reading-group/run?lab=paxos&scenario=b3-bites";
+  expect([...(await decodeLinkedRuns(`See ${href}`))]).toEqual([[href, { lab: "paxos", scenario: "b3-bites" }]]);
+});

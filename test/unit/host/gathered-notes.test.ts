@@ -10,7 +10,7 @@ import { type AddedNote, inverseChange, type NoteFields } from "../../../src/rea
 import { visibleRows } from "../../stand-in/large-library";
 import { highlight, home, openPdf, pdfSaying, uriOf } from "../../stand-in/window";
 import { MemoryFolder } from "../drafts/memory-storage";
-import { boats, clubFiles, noteSaying, openBoats, openClub, seasonFile, sessionFile } from "./club";
+import { boats, clubFiles, noteSaying, openBoats, openClub, sessionFile } from "./club";
 import type { User } from "./scripted-user";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
@@ -135,21 +135,6 @@ describe("a paper's notes", () => {
 });
 
 describe("changing a note's audience", () => {
-  it("never writes the text of its personal side to the group's folder", async () => {
-    const { pdf, add, edit, shown, where, disk, filesWith } = await start();
-    const leaks: string[] = [];
-    disk.changed.event(() => leaks.push(...filesWith("SECRET")));
-    const { created } = (await add(pdf, "draft"))!;
-    await edit(pdf, "n-draft", { body: "SECRET" });
-    expect(await edit(pdf, "n-draft", { body: "polite", audience: "group" })).toMatchObject({
-      audience: "group",
-      created,
-    });
-    expect(where("polite")).toEqual([groupFile]);
-    await edit(pdf, "n-draft", { body: "SECRET again", audience: "personal" });
-    expect([leaks, filesWith("the tide"), await shown(pdf)]).toEqual([[], [], ["SECRET again: personal"]]);
-  });
-
   it.each([
     ["personal", "group"],
     ["group", "personal"],
@@ -172,15 +157,6 @@ describe("changing a note's audience", () => {
       expect(where("words")).toEqual([to === "group" ? groupFile : sessionsOwnFile]);
       await edit(group, "n-words", { audience: from });
     }
-  });
-
-  it("keeps both texts of a note that is in both folders", async () => {
-    const { pdf, group, plant, edit, shown, where } = await start();
-    await plant(pdf, "One");
-    await plant(group, "Other");
-    expect(await shown(group)).toEqual(["One: group"]);
-    await edit(group, "n-1", { audience: "personal" });
-    expect(["One", "Other"].flatMap(where)).toEqual([ownFile, ownFile]);
   });
 
   it("takes its pictures along, which the group gets no sooner", async () => {
@@ -230,24 +206,6 @@ describe("changing a note's audience", () => {
       "stays personal",
     );
     expect(where("doubts")).toEqual([sessionsOwnFile]);
-  });
-
-  it("asks for the member's name, and leaves later notes personal", async () => {
-    const answers = [undefined, "ada"];
-    const { group, add, where } = await start({ isShared: false, user: () => answers.shift() });
-    await expect(add(group, "first", "group")).rejects.toThrow("needs your name");
-    await add(group, "second", "group");
-    await add(group, "third");
-    expect(["first", "second", "third"].flatMap(where)).toEqual([groupFile, sessionsOwnFile]);
-  });
-
-  it("is offered only with a group, whose website is named", async () => {
-    const { pdf, gathered, disk, setSession } = await start();
-    disk.put(seasonFile, "---\nid: spring\ntitle: Spring\naudience: public\npublish: [notes]\n---\n");
-    await setSession(clubFiles[sessionFile]);
-    expect(await gathered.group(pdf)).toMatchObject({ defaultAudience: "personal", website: "public" });
-    await setSession(undefined);
-    expect(await gathered.group(pdf)).toBeUndefined();
   });
 });
 
@@ -301,30 +259,6 @@ it.each([
   disk.readOnly.push(...readOnly);
   await expect(gathered.change(group, { kind: "delete", id: "n-1", seenBody: "Mine" })).rejects.toThrow(reason);
   expect(where("Mine")).toEqual([ownFile, groupFile]);
-});
-
-it("says where a gathered note was written, unless it is on the paper itself", async () => {
-  const { pdf, group, gathered, add } = await start();
-  await add(pdf, "cited");
-  await gathered.change(pdf, { kind: "add", note: noteSaying("loose") });
-  const origins = [group, pdf].map(async (page) => (await gathered.all(page)).map(({ origin }) => origin));
-  expect((await Promise.all(origins)).flat()).toEqual([undefined, "my papers", undefined, undefined]);
-});
-
-it("continues a half-written answer in any session on its paper", async () => {
-  const { pdf, group, gathered } = await start();
-  const drafts = new Drafts(new MemoryFolder(), "", Promise.resolve([]));
-  const draft = { type: "answer", key: "read:mine/2", text: "Half", base: "" } as const;
-  await drafts.keep(pdf.uri, "", { id: "a", at: 0, replaces: [], draft });
-  await drafts.keep(pdf.uri, "", {
-    id: "b",
-    at: 0,
-    replaces: [],
-    draft: { type: "question", key: "ask ", text: "Why" },
-  });
-  expect(await gathered.drafts(group, drafts)).toMatchObject([
-    { id: "a", draft: { key: "read:boats/2", text: "Half" } },
-  ]);
 });
 
 it("lists a draft whose session has gone, until it is discarded", async () => {

@@ -9,6 +9,7 @@ import { currentEntry, joinMyPapers } from "../../../src/host/library/papers/my-
 import { PaperFiles } from "../../../src/host/library/papers/paper-files";
 import { PaperIndexes } from "../../../src/host/library/papers/paper-indexes";
 import { ReadingFingerprints } from "../../../src/host/library/papers/reading-fingerprints";
+import { readingsSharingFile } from "../../../src/host/library/papers/same-paper";
 import { StandalonePapers } from "../../../src/host/library/papers/standalone-papers";
 import { UserLabs } from "../../../src/host/library/simulations/user-labs";
 import { GatheredNotes } from "../../../src/host/notes/gathered-notes";
@@ -164,7 +165,13 @@ function createServices(state: MemoryStore) {
   const labs = new UserLabs();
   const papers = new StandalonePapers(indexes, noteFolders);
   const library = new SessionLibrary(extensionUri as never, log, labs, papers, noteFolders);
-  const paperFiles = new PaperFiles(indexes, noteFolders, uri("/storage/papers"), async () => [], undefined as never);
+  const paperFiles = new PaperFiles(
+    indexes,
+    noteFolders,
+    uri("/storage/papers"),
+    async (paper) => readingsSharingFile(paper, await library.everywhere()),
+    undefined as never,
+  );
   const store = new NoteStore({
     files: cache,
     layout: noteFolders,

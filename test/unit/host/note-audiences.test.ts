@@ -2,6 +2,7 @@
 import { describe, expect, it, vi } from "vitest";
 import { GatheredNotes } from "../../../src/host/notes/gathered-notes";
 import { type AddedNote, inverseChange, type NoteChange } from "../../../src/reading/notes/note-change";
+import { fingerprintOfBytes } from "../../../src/reading/papers/fingerprint";
 import { world } from "../../stand-in/vscode";
 import {
   type BareLibrary,
@@ -20,6 +21,7 @@ import {
   openLibrary,
   ownPdf,
   pdfNotes,
+  pdfSaying,
   quoting,
   reading,
   reopen,
@@ -315,13 +317,13 @@ describe("a notes file", () => {
   const hasKey = (text: string): boolean => text.includes("citekey:");
 
   it("links to the PDF only if it is personal, and records its fingerprint, even once its session is gone", async () => {
-    const { session, add, edit, read, setSession, entryOf } = await openLibrary({ files: ownPdf });
+    const { session, add, edit, read, setSession, viewPdf } = await openLibrary();
     await add(session, citing("boats", "Ours"));
     await add(session, citing("boats", "Mine", personal));
     const details = () =>
       [groupNotes, sessionNotes].map((file) => [
         /^pdf: .*/m.exec(read(file))?.[0],
-        /"fingerprint":/.test(read(anchorsOf(file))),
+        read(anchorsOf(file)).includes(fingerprintOfBytes(Buffer.from(pdfSaying(boats)))),
       ]);
     const expected = [
       [undefined, true],
@@ -329,7 +331,7 @@ describe("a notes file", () => {
     ];
     expect(details()).toEqual(expected);
     await setSession(undefined);
-    await edit(await entryOf("mine"), "n-mine", { body: "Revised" });
+    await edit(await viewPdf(), "n-mine", { body: "Revised" });
     expect([details(), read(sessionNotes)]).toEqual([expected, expect.stringContaining("Revised")]);
   });
 

@@ -211,7 +211,7 @@ async function faultsInNotes(world: BareStore, { kept }: Reader): Promise<readon
 }
 
 async function play(actions: readonly Action[]): Promise<void> {
-  // A search would also find the anchors that a failed first save leaves, and ask the reader about their file.
+  // A search would also find the anchors that an interrupted first save leaves, and ask about their file.
   const world = openBareStore({ searchesFolders: actions.some(({ kind }) => kind === "conflict") });
   const reader = new Reader(world);
   const faults: string[] = [];

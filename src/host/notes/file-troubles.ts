@@ -80,7 +80,7 @@ export class FileTroubles implements vscode.Disposable {
     await index.search(folder);
     const { markdown, anchors } = index.destinationIn(folder, entry);
     const missing = (await index.troublesOf(entry)).missing.find(({ file }) => String(file) === String(markdown));
-    // A first save that failed has left its own anchor.
+    // An interrupted first save has left its own anchor.
     const listed = missing ? anchoredNoteIds(parseAnchorsFile(await this.#files.read(anchors)) ?? {}) : [];
     return listed.length > 0 && listed.every((id) => adding.includes(id)) ? undefined : missing;
   }

@@ -1,6 +1,6 @@
 // Progress with two windows or tabs open: a page's changes, through either host, to the stored records and back.
 import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
-import { allSessions } from "../../../src/host/library/catalogue";
+import { allSessions, type SessionEntry } from "../../../src/host/library/catalogue";
 import { PaperProgress } from "../../../src/host/library/paper-progress";
 import { routeFactsOf } from "../../../src/migrations/route-facts";
 import { type PathProgress, pathNotStarted, withStepDone, withStepOpen } from "../../../src/reading/path/progress";
@@ -14,6 +14,7 @@ import { browserProgress } from "../../../src/webview/site/browser-progress";
 import { MemoryStore } from "./memory-store";
 import { shippedCatalogue } from "./shipped-catalogue";
 import { groupFile, groupSessions } from "./group-sessions";
+import { entryListing } from "./reading-lists";
 
 const raft = allSessions(shippedCatalogue()).find(({ session }) => session.id === "raft")!;
 
@@ -211,6 +212,16 @@ describe("progress in several folders", () => {
     expect(await announcements(new MemoryStore(legacyState({ done: ["a"] })))).toBe(1);
   });
 
+  it("announces the ticks that were made without a folder, and skips a session that no longer exists", async () => {
+    const person = new MemoryStore(legacyState({ done: ["a"] }));
+    const folder = new MemoryStore({ "idsrg.progress": { paths: [["file:///gone.md", { done: ["b"] }]] } });
+    const progress = new PaperProgress({ person, folder, folderId: "a" });
+    const shown: unknown[] = [];
+    progress.onDidChange(() => shown.push(progress.pathIn(raft).done));
+    await progress.migrate(async (name) => (name === raft.uri ? raft : undefined));
+    expect(shown).toEqual([["a"]]);
+  });
+
   it("imports again if a window that started at the same time has overwritten the import", async () => {
     const person = new MemoryStore();
     const stores = { person, folder: new MemoryStore(legacyState({ isOpen: true, done: ["a"] })), folderId: "a" };
@@ -313,6 +324,41 @@ describe("the progress on a PDF", () => {
     expect(elsewhere.pathIn(joined!).done).toEqual(["read:r1/1", "read:r1/2", "read:r1/3"]);
   });
 
+  it("leaves each folder its own screen while the paper has only been viewed", async () => {
+    const stores = openStores();
+    const viewed = entryListing([{ title }], { pdf: { id: "boats", roots: ["home"], isInMyPapers: false } as never });
+    const folders = [stores, { ...stores, folder: new MemoryStore() }].map(
+      (each, at) => new PaperProgress({ ...each, folderId: `folder ${at}` }),
+    );
+    await folders[0]!.change(viewed, [{ field: "isOpen", value: true }]);
+    expect(folders.map((folder) => folder.pathIn(viewed).isOpen)).toEqual([true, false]);
+  });
+
+  it("is announced whenever a reading gains or loses it, and only then", async () => {
+    const stores = { ...openStores(), folderId: "club" };
+    const [read, other] = [title, "That one from ATC"].map((each, at) =>
+      entryListing([{ title: each }, { role: "related" }], { uri: `file:///${at}.md` }),
+    );
+    const first = new PaperProgress(stores);
+    await first.change(read!, [tick(1)]);
+    await first.setPdfs([{ entry: read!, reading: "r1", fingerprint: "9-boats" }], "replace");
+    const progress = new PaperProgress(stores);
+    const isAnnounced = async (entry: SessionEntry, reading: string, fingerprint: string): Promise<boolean> => {
+      const listener = vi.fn();
+      progress.onDidChange(listener);
+      await progress.setPdfs([{ entry, reading, fingerprint }], "keep");
+      return listener.mock.calls.length > 0;
+    };
+    expect({
+      anotherPdf: await isAnnounced(other!, "r1", "9-gulls"),
+      furtherReading: await isAnnounced(other!, "r2", "9-boats"),
+      gained: await isAnnounced(other!, "r1", "9-boats"),
+      again: await isAnnounced(other!, "r1", "9-boats"),
+      lost: await isAnnounced(other!, "r1", ""),
+      swapped: await isAnnounced(read!, "r1", ""),
+    }).toEqual({ anotherPdf: false, furtherReading: false, gained: true, again: false, lost: true, swapped: true });
+  });
+
   it.each([
     ["keep", "9-first"],
     ["replace", "9-second"],
@@ -353,4 +399,66 @@ it("progress follows each reading's link to a new title, and does not pass to a 
   await progress.setPdfs([{ entry, reading: "r2", fingerprint: undefined }], "replace");
   expect(progress.pathIn(week("Boats in Winter", "https://example.org/boats")).done).toEqual([]);
   expect(progress.pathIn(week("That one from ATC", "https://example.org/tides")).done).toEqual(["read:r2/2"]);
+});
+
+describe("the progress on a paper without a PDF", () => {
+  const renamed = { uri: "file:///club/sessions/spring/1-oars.md" };
+  const elsewhere = { uri: "file:///other/sessions/spring/1.md" };
+  const builtIn = (release: string) =>
+    ({ origin: "built-in", uri: `file:///${release}/sessions/spring/1.md` }) as const;
+  const pdfIn = (root: string, uri: string) =>
+    ({ origin: "pdf", uri, pdf: { id: "oars", roots: [root], isInMyPapers: true } }) as never;
+  const oars = { title: "Oars", file: "oars.pdf" };
+  const inBook = (title: string) => ({ ...oars, book: { title } }) as never;
+  const link = "https://example.org/paper";
+  type Listing = Parameters<typeof entryListing>;
+
+  it.each<[string, boolean, Listing, Listing]>([
+    ["its session's new name", true, [[oars]], [[oars], renamed]],
+    ["a session without readings", true, [[]], [[]]],
+    ["its season's new folder", true, [[oars]], [[oars], { uri: "file:///club/sessions/2027/1.md" }]],
+    ["a clone of its season", true, [[oars], { uid: "a" }], [[oars], { ...elsewhere, uid: "a" }]],
+    ["the next release", true, [[oars], builtIn("1.0")], [[oars], builtIn("1.1")]],
+    ["a PDF's new URI", true, [[oars], pdfIn("home", "p:/pdfs/oars.md")], [[oars], pdfIn("home", "p:/pdfs1/oars.md")]],
+    [
+      "another list's PDF",
+      false,
+      [[oars], pdfIn("home", "p:/pdfs/oars.md")],
+      [[oars], pdfIn("club", "p:/pdfs/oars.md")],
+    ],
+    ["another group's session", false, [[oars]], [[oars], elsewhere]],
+    ["another title", false, [[oars]], [[{ ...oars, title: "Sails" }], renamed]],
+    ["another file", false, [[oars]], [[{ ...oars, file: "sails.pdf" }], renamed]],
+    ["another book", false, [[inBook("Rowing")]], [[inBook("Sculling")], renamed]],
+    ["a link that a known paper left behind", false, [[{ title: "Raft", link }]], [[{ ...oars, link }]]],
+  ])("goes with %s: %s", async (_, isKept, before, after) => {
+    const store = new MemoryStore();
+    const progress = new PaperProgress({ person: store, folder: store, folderId: "" });
+    const entry = entryListing(...before);
+    await progress.change(entry, [{ field: "done", key: "guide", value: true }]);
+    await progress.setPdfs([{ entry, reading: entry.session.readings[0]?.id ?? "", fingerprint: undefined }], "keep");
+    expect(editor(store, entryListing(...after)).path().done).toEqual(isKept ? ["guide"] : []);
+  });
+});
+
+it("a change is shown at once, and counts as an advance once it is stored", async () => {
+  const store = new MemoryStore();
+  const progress = new PaperProgress({ person: store, folder: store, folderId: "" });
+  const entry = entryListing([{ title: "Oars" }]);
+  const events: string[] = [];
+  const listeners = [
+    progress.onDidChange(() => events.push("shown")),
+    progress.onDidAdvance(() => events.push("stored")),
+  ];
+  const eventsAfter = async (...keys: readonly string[]) => {
+    const changes = keys.map((key) => ({ field: "done", key, value: true }) as const);
+    await progress.change(entry, changes).catch(() => events.push("failed"));
+    return events.splice(0);
+  };
+  expect([await eventsAfter("a"), await eventsAfter()]).toEqual([["shown", "stored"], []]);
+  store.isFull = true;
+  expect(await eventsAfter("b")).toEqual(["shown", "failed"]);
+  store.isFull = false;
+  for (const listener of listeners) listener.dispose();
+  expect(await eventsAfter("c")).toEqual([]);
 });

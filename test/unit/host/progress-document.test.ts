@@ -37,6 +37,8 @@ const conflict = (ours: string, theirs: string): string => `<<<<<<< ours\n${ours
 it.each([
   [{}, "ours"],
   [{ movedAt: 1 }, "ours"],
+  [{ movedAt: 2 }, "ours"],
+  [{ movedAt: "3" }, "ours"],
   [{ movedAt: 3 }, "theirs"],
 ])("a Git conflict yields both sides' progress, and with %j the step is %s", (time, at) => {
   const ours = holding({ raft: { a: true, at: "ours", movedAt: 2 }, idea: true }, ["x"]);
@@ -63,4 +65,24 @@ it("a move does not bring back a tick that was imported from the same record and
     raft: { a: true },
     paxos: { c: true },
   });
+});
+
+it("a record in which the reader has moved wins over one without a time", () => {
+  const merged = importDocument(holding({ raft: { at: "ours" } }), holding({ raft: { at: "theirs", movedAt: 1 } }));
+  expect(merged.records).toEqual({ raft: { at: "theirs", movedAt: 1 } });
+});
+
+it("a move back to a former folder brings the changes made since, and only once", () => {
+  const first = holding({ raft: { a: true }, paxos: { c: true } });
+  const second = applyPatch(moveDocument(holding({}), first), { key: "raft", value: { b: true } });
+  const back = moveDocument(first, second);
+  const reverted = applyPatch(back, { key: "raft", value: { a: true } });
+  expect([back.records, moveDocument(reverted, second).records]).toEqual([
+    { raft: { b: true }, paxos: { c: true } },
+    first.records,
+  ]);
+});
+
+it("a move from a folder without progress leaves nothing to write", () => {
+  expect(moveDocument(holding({}), holding({}))).toEqual(holding({}));
 });

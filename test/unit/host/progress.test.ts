@@ -54,7 +54,7 @@ describe("ReadingProgress", () => {
     expect(progress.laterLab("paxos", null)?.keptAt).toBe(2000);
     expect(progress.laterLab("clocks", null)).toBeUndefined();
     progress.ran(lab);
-    expect(progress.laterLab("paxos", 0)).toBeUndefined();
+    expect([0, null].map((kept) => progress.laterLab("paxos", kept))).toEqual([undefined, lab]);
   });
 
   it.each([
@@ -72,6 +72,7 @@ describe("ReadingProgress", () => {
 
   it("forgets a simulation only when that simulation is closed", () => {
     const progress = new ReadingProgress(memory());
+    progress.closedLab("paxos");
     progress.ran(lab);
     progress.closedLab("clocks");
     expect(progress.lab?.setup.lab).toBe("paxos");
@@ -89,6 +90,26 @@ describe("ReadingProgress", () => {
     expect([1, 2].map((each) => other.unfoldedIn(`file:///${each}.md`))).toEqual([["section-a"], ["section-b"]]);
     expect(other.lab).toBeUndefined();
     expect(box.get("idsrg.progress")).toMatchObject(unreadable);
+  });
+
+  it("stores a row only for a session in which the reader has been", () => {
+    const box = memory();
+    const progress = new ReadingProgress(box);
+    progress.unfolded("file:///1.md", ["section-a"]);
+    progress.forgetFurthest("file:///2.md");
+    expect(box.get("idsrg.progress")).toMatchObject({ places: [], unfolded: [["file:///1.md", ["section-a"]]] });
+    expect(progress.unfoldedIn("file:///2.md")).toEqual([]);
+  });
+
+  it("announces a move only if it leads to another scene", () => {
+    const progress = new ReadingProgress(memory());
+    const announced: unknown[] = [];
+    const listener = progress.onDidReachScene(() => announced.push(progress.placeIn("file:///1.md")?.scene));
+    for (const [block, scene] of ["a", "a", "b"].entries())
+      progress.reached("file:///1.md", { block, offset: 0, scene });
+    listener.dispose();
+    progress.reached("file:///1.md", { block: 3, offset: 0, scene: "c" });
+    expect(announced).toEqual(["a", "b"]);
   });
 
   it("reports a failed write", async () => {

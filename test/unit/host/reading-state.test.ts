@@ -3,6 +3,8 @@ import { describe, expect, it } from "vitest";
 import { findSession } from "../../../src/host/library/catalogue";
 import {
   guideRemainder,
+  isOption,
+  placeAfterMove,
   readingRemainder,
   readingStatus,
   sessionProgress,
@@ -11,6 +13,7 @@ import {
 import { composePage } from "../../../src/reading/path/compose-page";
 import { outlineOf, outlineSteps, stepsOfReading } from "../../../src/reading/path/outline";
 import type { PathProgress } from "../../../src/reading/path/progress";
+import { entryListing } from "./reading-lists";
 import { shippedCatalogue } from "./shipped-catalogue";
 
 const catalogue = shippedCatalogue();
@@ -48,6 +51,14 @@ describe("a guide", () => {
     const at = scenes.findIndex(({ prediction }) => prediction);
     const remainder = guideRemainder(session, after([scenes[at]!.prediction!]), undefined);
     expect(remainder).toEqual(leftAfter(at + 1));
+  });
+
+  it.each([
+    [5, 5],
+    [6, 1],
+  ])("after a move by %i scenes has been read as far as scene %i", (moved, read) => {
+    const to = { block: 0, offset: 0, scene: scenes[moved]!.id };
+    expect(placeAfterMove(session, fresh, undefined, to).furthest).toBe(scenes[read]!.id);
   });
 
   it("is done once all of its steps are", () => {
@@ -94,4 +105,60 @@ describe("a session", () => {
     expect(options.map((id) => readingStatus(choice, path, id))).toEqual(begun);
     expect(sessionProgress(choice, path, undefined, own).remainder).toEqual(readingRemainder(choice, path, own));
   });
+});
+
+describe("a session of the group's own", () => {
+  const plan = ["1", "2"].map((number) => ({ number, depth: "read" as const }));
+  const own = entryListing([{ plan }, { title: "Sails", role: "related", plan }]).session;
+
+  it.each<[Partial<PathProgress>, string]>([
+    [{ at: "read:r2/1", done: ["read:r2/1"] }, "new"],
+    [{ at: "read:r1/1" }, "started"],
+    [{ done: ["read:r1/1"] }, "started"],
+  ])("is not begun by its further reading: %j is %s", (path, status) => {
+    expect(readingStatus(own, { ...fresh, ...path })).toBe(status);
+  });
+
+  it("has no options, and no guide to finish", () => {
+    expect([isOption(own, "r1"), guideRemainder(own, fresh, undefined)]).toEqual([
+      false,
+      { status: "new", minutes: 0 },
+    ]);
+  });
+});
+
+describe("a session that offers a choice", () => {
+  const choice = findSession(catalogue, "s4")!.session;
+  const [first = "", second = ""] = outlineOf(choice).readings.flatMap((each) => (each.isOption ? each.id : []));
+  const firstStepOf = (id: string) => stepsOfReading(choice, { ...fresh, chosen: [id] }, id)[0]!;
+
+  it("opens a newly chosen paper at its guide", () => {
+    expect(withOptionChosen(choice, { ...fresh, isOpen: true }, second)).toEqual({ ...fresh, chosen: [second] });
+  });
+
+  it("describes each of two begun papers on its own", () => {
+    const path = { ...after([firstStepOf(first)], firstStepOf(second).id), chosen: [first, second] };
+    expect(readingStatus(choice, path, second)).toBe("started");
+    expect(sessionProgress(choice, path, undefined, second).remainder).toBeUndefined();
+  });
+
+  it("counts a paper as done while another is only begun", () => {
+    const path = after([firstStepOf(first), ...outlineSteps(choice, { chosen: [second] })]);
+    expect([first, second].map((id) => readingStatus(choice, path, id))).toEqual(["started", "done"]);
+  });
+
+  it("shows a paper that the reader has begun, although they have since chosen another", () => {
+    const path = { ...after([firstStepOf(first), firstStepOf(second)]), chosen: [first] };
+    expect(readingStatus(choice, path, second)).toBe("started");
+  });
+});
+
+it("a guide without scenes loses the time of each step that is done", () => {
+  const lesson = (id: string) => ({ id, kind: "watch", target: { lab: "raft" }, title: id, text: "" });
+  const own = { ...entryListing([{}]).session, route: [lesson("a"), lesson("b")] } as never;
+  const lessons = outlineSteps(own, fresh).filter(({ part }) => part === "guide");
+  expect([[], lessons.slice(0, 1)].map((done) => guideRemainder(own, after(done), undefined))).toEqual([
+    { status: "new", minutes: minutesOf(lessons) },
+    { status: "started", minutes: minutesOf(lessons.slice(1)) },
+  ]);
 });

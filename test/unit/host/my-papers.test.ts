@@ -1,16 +1,18 @@
 // What viewing, adding, describing and removing a paper of one's own writes, and to which list.
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { fingerprintsOf } from "../../../src/host/library/papers/fingerprint";
 import { reportMissingIndex } from "../../../src/host/library/papers/missing-index";
-import { currentEntry } from "../../../src/host/library/papers/my-papers";
-import { indexIn } from "../../../src/host/library/papers/standalone-papers";
+import { currentEntry, joinMyPapers } from "../../../src/host/library/papers/my-papers";
+import { paperSeason } from "../../../src/host/library/papers/paper-seasons";
+import { indexIn, StandalonePapers } from "../../../src/host/library/papers/standalone-papers";
+import { Uri } from "../../stand-in/basics";
 import { choosing } from "../../stand-in/prompts";
 import { window, world } from "../../stand-in/vscode";
 import { start, uri } from "./bare-papers";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
-beforeAll(() => void vi.useFakeTimers().setTimerTickMode("nextTimerAsync"));
-afterAll(() => void vi.useRealTimers());
+beforeEach(() => void vi.useFakeTimers().setTimerTickMode("nextTimerAsync"));
+afterEach(() => void vi.useRealTimers());
 
 const home = "/reader/notes";
 const guess = { title: "On Tides", authors: ["A. Keeper"] };
@@ -53,6 +55,101 @@ it.each([
   expect(Object.values(world.disk.textsUnder("/storage")).join()).not.toContain('"title"');
 });
 
+it.each([
+  ["/reader/Tides.PDF", "Tides"],
+  ["/reader/tides.pdf notes.txt", "tides.pdf notes.txt"],
+  ["/reader/.pdf", "PDF"],
+])("%s is called “%s” until its title is read", async (path, title) => {
+  const { view, paper } = open();
+  await view(path);
+  expect((await paper()).details?.title).toBe(title);
+});
+
+it("a version in Git's history can be viewed, but never becomes the file of one of My papers", async () => {
+  const { papers, paper, view } = open();
+  const fileOf = async () => (await papers.known())[0]?.pdf?.file.toString();
+  const version = Uri.parse("git:/reader/tides.pdf") as never;
+  world.disk.put("git:/reader/tides.pdf", "%PDF tides");
+  const viewVersion = async () => papers.view(version, await fingerprintsOf(version));
+  const files = [];
+  for (const step of [
+    viewVersion,
+    async () => papers.join(await paper()),
+    () => view("/reader/tides.pdf"),
+    viewVersion,
+  ]) {
+    await step();
+    files.push(await fileOf());
+  }
+  expect(files).toEqual(["git:/reader/tides.pdf", undefined, "file:///reader/tides.pdf", "file:///reader/tides.pdf"]);
+});
+
+it("a viewed paper whose file was detached can still join", async () => {
+  const { papers, view, paper } = open();
+  await view("/reader/tides.pdf");
+  await papers.unlink(await paper());
+  await papers.join(await paper());
+  expect(await papers.known()).toMatchObject([{ isInMyPapers: true, pdf: undefined, formerFile: undefined }]);
+});
+
+it("a paper that two tabs add is listed once, with the time at which it first joined", async () => {
+  const { papers, view, paper } = open();
+  await view("/reader/tides.pdf");
+  const viewed = await paper();
+  await papers.join(viewed);
+  const joined = await paper();
+  vi.advanceTimersByTime(60_000);
+  await papers.join(viewed);
+  expect([await paper(), joined.added]).toEqual([joined, expect.stringMatching(/^\d{4}-/)]);
+});
+
+it("a former folder's paper joins the personal list without displacing a viewed PDF of its name", async () => {
+  const { papers, disk, all, paper, listsWith } = open();
+  disk.put("/former/pdfs/papers.json", listing("Former"));
+  disk.put("/storage/papers/viewed.json", listing("Viewed"));
+  // Without its root, the paper goes to the personal folder, as it does once its own is out of use.
+  await papers.join({ ...(await paper()), roots: [] });
+  expect([listsWith("Former"), (await all()).map(({ details }) => details?.title)]).toEqual([
+    [home],
+    ["Former", "Viewed"],
+  ]);
+});
+
+it("a tab's paper joins with the details that another tab has read since, and only once", async () => {
+  const { papers, view, all, paper } = open();
+  const library = {
+    standalonePapers: papers,
+    refreshPapers: async () => {},
+    openable: async () => (await all()).map((pdf) => ({ pdf })),
+  } as never;
+  await view("/reader/tides.pdf");
+  const stale = { pdf: await paper() };
+  await papers.identify(stale.pdf, guess);
+  const joined = await joinMyPapers(library, stale as never);
+  world.disk.readOnly.push("/");
+  expect([joined, await joinMyPapers(library, stale as never)]).toMatchObject([
+    { pdf: { details: guess, isInMyPapers: true } },
+    joined,
+  ]);
+});
+
+it("papers share a season unless they share an id, and each season has URIs of its own", async () => {
+  const { papers, disk, view } = open();
+  for (const root of ["/former", home, "/club/notes"]) disk.put(`${root}/pdfs/papers.json`, listing(root));
+  await view("/reader/gulls.pdf");
+  const typesetting = {
+    readSeason: () => ({ season: { sessions: [] }, copies: [] }),
+    borrowGuides: (session: object) => session,
+  };
+  const context = { guides: [], labIndex: { forSession: () => [] }, typesetting } as never;
+  const seasons = (await papers.seasons()).map((some, rank) => paperSeason(some, rank, context));
+  expect(seasons.map(({ sessions }) => sessions.flatMap((entry) => [entry.uri, ...entry.problems]))).toEqual([
+    ["idsrg-paper:/pdfs/tides.md", "idsrg-paper:/pdfs/gulls.md"],
+    ["idsrg-paper:/pdfs1/tides.md"],
+    ["idsrg-paper:/pdfs2/tides.md"],
+  ]);
+});
+
 it("a paper is known by its content, and another file of its name gets an id of its own", async () => {
   const { papers, view, add, all, disk, paper } = open();
   await add("/reader/tides.pdf");
@@ -86,6 +183,22 @@ it("of papers with one id, the open folder's comes first, then the personal one'
   expect((await all()).map(({ details }) => details?.title)).toEqual(["/club/notes", home, "/former", "viewed"]);
 });
 
+it("without an open folder, the personal list's paper comes before an older folder's", async () => {
+  const { disk, indexes } = open();
+  const roots = ["/former", home];
+  for (const root of roots) disk.put(`${root}/pdfs/papers.json`, listing(root));
+  const folders = { roots: roots.map((root) => ({ uri: uri(root) })), home: uri(home) };
+  const seasons = await new StandalonePapers(indexes, folders as never).seasons();
+  expect(seasons.flat().map(({ session }) => session.title)).toEqual([home, "/former"]);
+});
+
+it("the last place of a missing file is known from whichever list has it", async () => {
+  const { disk, indexes, papers } = open();
+  for (const root of ["/former", home]) disk.put(`${root}/pdfs/papers.json`, listing("Tides"));
+  await indexes.linkPrivately(indexIn(uri(home)), "tides", uri("/library/gone.pdf"));
+  expect(await papers.known()).toMatchObject([{ formerFile: { path: "/library/gone.pdf" } }]);
+});
+
 describe("a paper's details", () => {
   it("are guessed once, and again only from a complete guess, until the reader confirms them", async () => {
     const { papers, add, paper } = open();
@@ -111,6 +224,13 @@ describe("a paper's details", () => {
     expect(steps.join(" ")).toBe("+tides tides +First +FirstA FirstA FirstA FirstA +ThirdB Mine Mine Mine");
   });
 
+  it("that are guessed again replace those in the personal list", async () => {
+    const { papers, disk, paper, listsWith } = open();
+    disk.put(`${home}/pdfs/papers.json`, listing("Draft").replace('"Draft"', '"Draft","authors":["A"]'));
+    await papers.guessAgain(await paper(), guess);
+    expect([(await paper()).details, listsWith(guess.title)]).toEqual([guess, [home]]);
+  });
+
   it("reach a group's list only when they are confirmed, and keep their citation key", async () => {
     const { papers, add, paper, listsWith } = open();
     await add("/club/tides.pdf");
@@ -129,6 +249,20 @@ it("tags go to the personal list if it has the paper, and leave with it", async 
   expect([(await paper()).tags, listsWith("overrated")]).toEqual([["overrated"], [home]]);
   await papers.remove(await paper(), false);
   expect(listsWith("tides")).toEqual([]);
+});
+
+it("tags go to a group's list if only that has the paper", async () => {
+  const { papers, add, paper, listsWith } = open();
+  await add("/club/tides.pdf");
+  await papers.setTags(await paper(), ["harbours"]);
+  expect([(await paper()).tags, listsWith("harbours")]).toEqual([["harbours"], ["/club"]]);
+});
+
+it("a viewed paper is forgotten without a write to any notes folder", async () => {
+  const { papers, view, paper, all, disk } = open();
+  await view("/club/tides.pdf");
+  await papers.remove(await paper(), true);
+  expect([await all(), disk.paths.filter((path) => path.includes("/notes/"))]).toEqual([[], []]);
 });
 
 it.each([true, false])(
@@ -151,6 +285,16 @@ describe("an import", () => {
     disk.put("/library/tides.pdf", "%PDF tides");
     expect(await papers.addAll([paperIn("/library/tides.pdf")])).toMatchObject({ added: 1, withoutFile: 0, known: 0 });
     expect([(await paper()).fingerprint, listsWith("/library")]).toEqual(["10-tides", folder === home ? [] : [home]]);
+  });
+
+  it("stores the tags of those papers that have some, and counts those without a file", async () => {
+    const { papers, disk } = open();
+    const gulls = { details: { title: "Gulls" }, tags: ["birds"], pdf: undefined };
+    const counts = await papers.addAll([paperIn("/library/tides.pdf"), gulls]);
+    expect([counts, JSON.parse(disk.textsUnder(home)["pdfs/papers.json"]!).tags]).toEqual([
+      { added: 2, withoutFile: 1, known: 0, relinked: 0 },
+      { gulls: ["birds"] },
+    ]);
   });
 
   it("gives a group's paper its file back, and writes to neither list", async () => {

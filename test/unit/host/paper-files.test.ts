@@ -1,26 +1,155 @@
 // Which file a reading opens, as files are renamed, copied and listed by two computers.
-import { afterAll, beforeAll, describe, expect, it, onTestFinished, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { followOpenFiles } from "../../../src/host/library/papers/follow-open-files";
-import { fingerprintsOf } from "../../../src/host/library/papers/fingerprint";
+import { findMovedPdf, fingerprintsOf } from "../../../src/host/library/papers/fingerprint";
+import { isLinkable, PaperFiles } from "../../../src/host/library/papers/paper-files";
 import { PaperTexts } from "../../../src/host/library/papers/paper-texts";
-import { readPaperFile, requirePdf } from "../../../src/host/library/papers/read-files";
+import { fileVersion, readPaperFile, requirePdf, resourceHandlers } from "../../../src/host/library/papers/read-files";
 import { ReadingFingerprints } from "../../../src/host/library/papers/reading-fingerprints";
+import { recognisePdfs } from "../../../src/host/library/papers/recognise-pdfs";
 import { fingerprintOfBytes } from "../../../src/reading/papers/fingerprint";
 import { maxPaperBytes } from "../../../src/wire/paper-file";
-import { EventEmitter } from "../../stand-in/basics";
+import { EventEmitter, Uri } from "../../stand-in/basics";
 import { choosing } from "../../stand-in/prompts";
 import { TabInputCustom, TabInputText, window, workspace, world } from "../../stand-in/vscode";
 import { viewTypes } from "../../../src/host/platform/view-types";
 import { bytesOf, entry, start, uri } from "./bare-papers";
+import { entryListing } from "./reading-lists";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
-beforeAll(() => void vi.useFakeTimers().setTimerTickMode("nextTimerAsync"));
-afterAll(() => void vi.useRealTimers());
+beforeEach(() => void vi.useFakeTimers().setTimerTickMode("nextTimerAsync"));
+afterEach(() => void vi.useRealTimers());
 
 it("each reading opens the group's file for that reading", async () => {
   const { disk, files } = start();
   for (const path of ["/club/oars.pdf", "/club/sails.pdf"]) disk.put(path, "%PDF");
   expect((await files.all([entry])).map(({ file }) => file.path)).toEqual(["/club/oars.pdf", "/club/sails.pdf"]);
+});
+
+it.each(["/club", undefined])("a session cannot name a file outside the open folder, %s", async (folder) => {
+  const { disk, files } = start();
+  world.folder = folder === undefined ? undefined : Uri.file(folder);
+  disk.put("/reader/diary.pdf", "%PDF");
+  const prying = entryListing([{ file: "../../../reader/diary.pdf" }], { seasonName: "spring" });
+  expect([await files.find(prying, "r1"), await files.find(prying, "unlisted")]).toEqual([undefined, undefined]);
+});
+
+it("a file is attached in the first of a season's folders only, and detached in all", async () => {
+  const { disk, indexes } = start();
+  const folders = ["/club/notes/spring", "/reader/notes/spring"].map((path) => ({ uri: uri(path) }));
+  const files = new PaperFiles(
+    indexes,
+    { foldersOf: () => folders as never },
+    uri("/storage"),
+    async () => [],
+    vi.fn(),
+  );
+  const personal = JSON.stringify({ version: 1, papers: { oars: "file:///reader/mine.pdf" } });
+  disk.put("/reader/notes/spring/papers.json", personal);
+  await files.attach(entry, "oars", uri("/club/a.pdf"));
+  expect([(await files.attachedFiles(entry)).get("oars")?.path, disk.textsUnder("/reader")]).toEqual([
+    "/club/a.pdf",
+    { "notes/spring/papers.json": personal },
+  ]);
+  await files.attach(entry, "oars", undefined);
+  expect((await files.attachedFiles(entry)).size).toBe(0);
+});
+
+it.each([
+  ["a file of the group's", "../../a.pdf", undefined, true],
+  ["another member's path", "file:///reader/a.pdf", undefined, false],
+  ["another member's path with the same content", "file:///reader/a.pdf", "%PDF mine", true],
+  ["another member's path with other content", "file:///reader/a.pdf", "%PDF ours", false],
+  ["a file of the group's that was overwritten", "../../a.pdf", "%PDF ours", false],
+])("%s (%s, linked as %s) may be published as the reading: %s", async (_, link, content, expected) => {
+  const { disk, files, indexes } = start();
+  for (const path of ["/club/a.pdf", "/reader/a.pdf"]) disk.put(path, "%PDF mine");
+  const fingerprints = { oars: content && fingerprintOfBytes(bytesOf(content)) };
+  disk.put("/club/notes/spring/papers.json", JSON.stringify({ version: 1, papers: { oars: link }, fingerprints }));
+  await indexes.linkPrivately(uri("/club/notes/spring/papers.json"), "oars", uri("/reader/gone.pdf"));
+  const [found] = await files.all([entry]);
+  expect(await files.isAsLinked(found!)).toBe(expected);
+});
+
+it.each([
+  ["file:///reader/a.pdf", true],
+  ["git:/reader/a.pdf", false],
+  ["archive:/club/a.pdf", true],
+])("in a read-only workspace, %s lasts long enough to be linked: %s", (file, expected) => {
+  start();
+  world.folder = Uri.parse("archive:/club");
+  expect(isLinkable(Uri.parse(file) as never)).toBe(expected);
+});
+
+it.each([
+  ["/zotero/storage/ABCD1234", ["b.pdf"], "b.pdf"],
+  ["/zotero/storage/ABCD1234", ["b.pdf", "c.pdf"], undefined],
+  ["/zotero/storage/ABCD1234", ["a.pdf"], undefined],
+  ["/reader", ["b.pdf"], undefined],
+])("without a fingerprint, a.pdf in %s, which now holds %j, is replaced by %s", async (folder, names, expected) => {
+  const { disk } = start();
+  for (const name of names) disk.put(`${folder}/${name}`, "%PDF");
+  expect((await findMovedPdf(uri(`${folder}/a.pdf`), undefined))?.path).toBe(expected && `${folder}/${expected}`);
+});
+
+it("the search for a moved PDF reads only files of its size, and survives one that has gone", async () => {
+  const { disk } = start();
+  for (const [name, text] of Object.entries({ a: "%PDF longer", b: "%PDF two", c: "%PDF one" }))
+    disk.put(`/reader/${name}.pdf`, text);
+  disk.beforeRequest = (request) => {
+    if (request === "stat /reader/b.pdf") throw new Error("The file has gone.");
+  };
+  const found = await findMovedPdf(uri("/reader/old.pdf"), fingerprintOfBytes(bytesOf("%PDF one")));
+  expect([found?.path, disk.requests.filter((request) => request.startsWith("readFile"))]).toEqual([
+    "/reader/c.pdf",
+    ["readFile /reader/c.pdf"],
+  ]);
+});
+
+it.each([
+  [maxPaperBytes, "bytes", 2],
+  [maxPaperBytes + 1, "problem", 0],
+])("a PDF of %i bytes opens as %s, and has %i forms of fingerprint", async (size, kind, forms) => {
+  const { disk } = start();
+  disk.put("/a.pdf", "%PDF-1.4");
+  vi.spyOn(disk, "stat").mockResolvedValue({ type: 1, mtime: 0, size });
+  expect([(await readPaperFile(uri("/a.pdf"))).kind, (await fingerprintsOf(uri("/a.pdf"))).length]).toEqual([
+    kind,
+    forms,
+  ]);
+});
+
+it("a file that does not exist has no version", async () => {
+  start();
+  expect([await fileVersion(undefined), await fileVersion(uri("/gone.pdf"))]).toEqual(["", ""]);
+});
+
+it("a page gets the viewer's resources from the extension's folder, as plain bytes", async () => {
+  const resource = { kind: "wasmUrl", name: "a.wasm" } as const;
+  start().disk.put("/extension/dist/pdf/wasm/a.wasm", "Code");
+  expect(await resourceHandlers(uri("/extension")).resource(resource)).toStrictEqual({ bytes: bytesOf("Code") });
+});
+
+it("an import takes a linked file for its paper only while it has the same size", async () => {
+  const { disk } = start();
+  const [same, overwritten, gone] = ["same", "overwritten", "gone"].map((name) => uri(`/reader/${name}.pdf`));
+  disk.put("/reader/same.pdf", "%PDF one");
+  disk.put("/reader/overwritten.pdf", "%PDF another");
+  const known = [same, overwritten].map((file) => ({ pdf: { file, fingerprint: "8-linked" } }));
+  const pdfs = await recognisePdfs([same!, overwritten!, gone!], known as never, () => {});
+  expect([...pdfs.values()].map(({ fingerprint }) => fingerprint)).toEqual(["8-linked", undefined, undefined]);
+});
+
+it("a reading's last fingerprint does not pass to another paper that takes its id", async () => {
+  start().disk.put("/a.pdf", "%PDF");
+  const fingerprints = new ReadingFingerprints(async () => uri("/a.pdf"));
+  const second = (fields: object) => ({
+    entry: entryListing([{ title: "Keels" }, { title: "Oars", file: "a.pdf", ...fields }]),
+    reading: "r2",
+  });
+  const forms = await fingerprints.of(second({}));
+  const known = [{}, { title: "Sails" }, { file: "b.pdf" }].map((fields) => fingerprints.known(second(fields)));
+  expect([forms.length, ...known]).toEqual([2, forms, [], []]);
 });
 
 it.each(["/club/papers", "/reader/papers"])("a link follows a PDF in %s that is renamed", async (folder) => {
@@ -162,6 +291,45 @@ describe("an attached file", () => {
     expect([(await files.find(entry, "oars"))?.path, await linked()]).toEqual([expected, expected]);
   });
 
+  it("stays linked while it is in place, however many copies there are", async () => {
+    const { disk, files, linked } = await attached();
+    disk.remove("/reader/a.pdf");
+    for (const path of ["/reader/0.pdf", "/reader/a.pdf", "/reader/z.pdf"]) disk.put(path, "%PDF one");
+    expect([(await files.find(entry, "oars"))?.path, await linked()]).toEqual(["/reader/a.pdf", "/reader/a.pdf"]);
+  });
+
+  it("is preferred to the group's file even after it has been annotated", async () => {
+    const { disk, files } = await attached();
+    disk.put("/club/oars.pdf", "%PDF the group's");
+    disk.put("/reader/a.pdf", "%PDF one, annotated");
+    expect((await files.find(entry, "oars"))?.path).toBe("/reader/a.pdf");
+  });
+
+  it("is not taken for a stranger's former version while it is missing", async () => {
+    const { disk, readingOf } = await attached();
+    disk.remove("/reader/a.pdf");
+    disk.put("/b.pdf", "%PDF two");
+    expect(await readingOf("/b.pdf")).toBeUndefined();
+  });
+
+  it("is not replaced by its version in Git's history", async () => {
+    const { disk, files, linked } = await attached();
+    const fingerprints = await fingerprintsOf(uri("/reader/a.pdf"));
+    disk.put("/reader/a.pdf", "%PDF two");
+    const found = await files.readingOf(Uri.parse("git:/history/a.pdf") as never, fingerprints, [entry]);
+    expect([found?.reading, await linked()]).toEqual(["oars", "/reader/a.pdf"]);
+  });
+
+  it("does not displace another computer's link in the personal list while it is missing", async () => {
+    const { disk, files, cache } = await attached("/reader/notes/spring");
+    const list = JSON.stringify({ version: 1, papers: { oars: "file:///laptop/a.pdf" } });
+    disk.put("/reader/notes/spring/papers.json", list);
+    await cache.revalidate();
+    disk.remove("/reader/a.pdf");
+    await files.completeLink(oars);
+    expect(disk.textsUnder("/reader/notes")).toEqual({ "spring/papers.json": list });
+  });
+
   it("is followed to its new place without a request to the group's folder other than to read", async () => {
     const { disk, files } = await attached();
     await disk.rename(uri("/reader/a.pdf"), uri("/reader/b.pdf"));
@@ -253,6 +421,49 @@ describe("a chosen file", () => {
     ]);
   });
 
+  function answerDialog(...files: readonly Uri[]) {
+    const dialog = vi.spyOn(window, "showOpenDialog").mockResolvedValue([...files]);
+    onTestFinished(() => dialog.mockRestore());
+    return dialog;
+  }
+
+  it("is asked for among readable files, and the present one stays if the reader cancels", async () => {
+    const { files } = start();
+    await files.attach(entry, "oars", uri("/reader/a.pdf"));
+    const dialog = answerDialog();
+    await files.choose(entry, "oars");
+    const filters = { "PDF, saved web page or Markdown": expect.arrayContaining(["pdf", "html"]), "All files": ["*"] };
+    expect(dialog.mock.calls).toMatchObject([[{ canSelectMany: false, filters }]]);
+    expect((await files.attachedFiles(entry)).get("oars")?.path).toBe("/reader/a.pdf");
+  });
+
+  it("may be several for a reading of several pages, unless they are PDFs", async () => {
+    const { disk, files } = start();
+    for (const path of ["/a.pdf", "/b.pdf"]) disk.put(path, "%PDF");
+    const dialog = answerDialog(Uri.file("/a.pdf"), Uri.file("/b.pdf"));
+    await expect(files.browse({}, { title: "Oars", pages: [] } as never)).rejects.toThrow("cannot be joined");
+    expect(dialog.mock.calls).toMatchObject([[{ canSelectMany: true }]]);
+  });
+
+  it("that is a page of two readings gets a copy for each", async () => {
+    const { files } = start();
+    const page = [{ name: "a.html", bytes: bytesOf("Shared") }];
+    const copyFor = async (title: string) => String(await files.storeCopy(page, { title, pages: [] } as never));
+    expect(await copyFor("Oars")).not.toBe(await copyFor("Sails"));
+  });
+
+  it("is copied to the storage if it is on the computer that shows a remote window", async () => {
+    const { disk, files } = start();
+    disk.put("vscode-local:/Users/ada/a.pdf", "%PDF-1.4");
+    answerDialog(Uri.parse("vscode-local:/Users/ada/a.pdf"));
+    const copy = (await files.browse({}))!;
+    expect([files.isStored(copy), copy.path.split("/").at(-1), await textAt(copy)]).toEqual([
+      true,
+      "a.pdf",
+      "%PDF-1.4",
+    ]);
+  });
+
   it("is copied as it is under a safe name if it is a PDF, and cannot be joined to another", async () => {
     const { files } = start();
     const bytes = bytesOf("%PDF");
@@ -289,7 +500,7 @@ describe("a chosen file", () => {
   it.each([
     ["", "is empty"],
     ["Words", "is not a PDF"],
-    [{ length: maxPaperBytes + 1 } as Uint8Array, "too large"],
+    [{ length: maxPaperBytes + 1 } as Uint8Array, `more than ${maxPaperBytes / 1e6} MB`],
     [undefined, "Could not open"],
   ])("that holds %j is refused with “%s”", async (text, reason) => {
     const { disk } = start();
@@ -374,6 +585,40 @@ describe("the text of PDFs", () => {
     disk.put("/club/a.pdf.txt", "%PDF-1.4");
     for (const path of ["/club/oars.pdf", "/club/a.pdf.txt"]) await next.extract(uri(path), extract);
     expect([found(next, "wombat"), extract.mock.calls.length]).toEqual([["oars"], 3]);
+  });
+
+  it("of the other files is extracted after one that is cached, unreadable or no PDF", async () => {
+    const { disk, extract } = openTexts();
+    const names = ["cached.pdf", "offline.pdf", "words.pdf", "other.txt", "last.pdf"];
+    for (const name of names) disk.put(`/${name}`, name === "words.pdf" ? "quokka" : "%PDF-1.4 quokka");
+    const listed = names.map((name) => ({ entry, reading: name, file: uri(`/${name}`) }));
+    const open = () => new PaperTexts(uri("/storage/texts"), async () => listed);
+    await open().extract(uri("/cached.pdf"), extract);
+    disk.beforeRequest = (request) => {
+      if (request === "readFile /offline.pdf") throw new Error("The drive is offline.");
+    };
+    const texts = open();
+    await texts.extractMissing(extract);
+    expect([await texts.load(token), found(texts, "quokka")]).toEqual([1, ["cached.pdf", "last.pdf"]]);
+    expect(extract).toHaveBeenCalledTimes(2);
+  });
+
+  it("is extracted once if two pages offer at the same time", async () => {
+    const { extract, open } = openTexts();
+    const texts = open();
+    await Promise.all([texts.extractMissing(extract), texts.extractMissing(extract)]);
+    expect([extract.mock.calls.length, await texts.load(token)]).toEqual([2, 0]);
+  });
+
+  it.each([
+    ["comes from an earlier release", (text: string) => text.replace('"wasRead":true,', ""), 0],
+    ["is damaged", () => "{ torn", 2],
+  ])("is loaded from a cache that %s, as far as it can be", async (_, change, missing) => {
+    const { disk, extract, open } = openTexts();
+    await open().extractMissing(extract);
+    for (const [name, text] of Object.entries(disk.textsUnder("/storage/texts")))
+      disk.put(`/storage/texts/${name}`, change(text));
+    expect(await open().load(token)).toBe(missing);
   });
 
   it("waits for another page if the one that extracts it closes", async () => {

@@ -42,3 +42,22 @@ it("takes neither a damaged list nor an attached file for another paper", () => 
     ["Tides", ["a"], []],
   ]);
 });
+
+it.each([
+  [{ a: "2026", b: "2027", c: "2028" }, "abc", "2028"],
+  [{ a: "2028", b: "2027", c: "2026" }, "cba", "2028"],
+  [{ a: "2027", b: "2028", c: undefined }, "cab", "2028"],
+  [{ a: "2027", b: "2027", c: "2026" }, "cab", "2027"],
+  [{ a: undefined, b: undefined }, "ab", ""],
+])("a paper that was added at the times %j has the folders %s, so that its progress stays", (times, order, added) => {
+  const indexes = Object.entries(times).map(([root, paper]) => {
+    const index = { version: 1, ...listing("1", { title: "Tides" }), added: { paper } };
+    return [root, parsePapers(JSON.stringify(index))] as const;
+  });
+  expect(mergePaperLists(new Map(indexes))).toMatchObject([{ roots: [...order], added }]);
+});
+
+it("a paper that has only been viewed has no folder and no time of addition", () => {
+  const viewed = parsePapers(JSON.stringify({ version: 1, ...listing("1", { title: "Tides" }) }));
+  expect(mergePaperLists(new Map(), viewed)).toMatchObject([{ roots: [], added: "", isInMyPapers: false }]);
+});

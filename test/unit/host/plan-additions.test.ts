@@ -39,6 +39,13 @@ it.each<[string, IncomingPaper, KnownPaper[], string]>([
     "old f3",
   ],
   ["the renamed file of a listed paper", incoming("f1"), [listed({ pdf: undefined })], "old f1"],
+  [
+    "the newer version to which a listed paper is linked",
+    incoming("f5", { title: "Locks" }),
+    [listed({ pdf: { fingerprint: "f5", file: undefined as never } })],
+    "old",
+  ],
+  ["a paper while another has no details", incoming("f3"), [listed({ details: undefined })], "logs new f3"],
   ["another year", incoming("f3", { year: 1991 }), [listed()], "logs new f3"],
   ["another first author", incoming("f3", { authors: ["B. Writer"] }), [listed()], "logs new f3"],
   ["a title that is only a guess", incoming("f3", { confirmed: false }), [listed()], "logs new f3"],

@@ -1,7 +1,7 @@
 // What the readings of one paper share: its file, its guide and its terms.
 import { describe, expect, it } from "vitest";
 import { allSessions, type SessionEntry } from "../../../src/host/library/catalogue";
-import { describePaper } from "../../../src/host/library/papers/mentions";
+import { describePaper, findShippedPaper } from "../../../src/host/library/papers/mentions";
 import { missingReadings } from "../../../src/host/library/papers/missing-readings";
 import { findCitedPaper } from "../../../src/host/library/papers/paper-aids";
 import { homeOf, isGuideTo, readingsSharingFile } from "../../../src/host/library/papers/same-paper";
@@ -44,10 +44,17 @@ describe("a reading's file", () => {
     expect(sharing(own!, [...entries, standalone(otherTitle, "pdf")])).toEqual(expected.map((uri) => `${uri} r1`));
   });
 
+  it("is found by the reading's id, and serves nothing if the session has no such reading", () => {
+    const [both, second] = groupSessions([groupFile(1, [raft.title, boats]), groupFile(2, [boats])]);
+    const sharingWith = (reading: string) => readingsSharingFile({ entry: both!, reading }, [second!]);
+    expect(["r1", "r2", "gone"].map(sharingWith)).toEqual([[], [{ entry: second, reading: "r1" }], []]);
+  });
+
   it("is missing only if the season needs it", async () => {
     const season = groupSeasonEntry([
       groupFile(1, ["Present", "Absent"]),
       groupFile(2, ["Cancelled"], "primary", "cancelled: true"),
+      { fileName: "3.md", source: groupFile(3, ["Talk"]).source.replace('"paper"', '"lecture"') },
     ]);
     const files = { existing: async ({ session }: SessionEntry, id: string) => session.id + id === "s1r1" };
     expect((await missingReadings(season, files as never)).map(({ reading }) => reading.title)).toEqual(["Absent"]);
@@ -68,9 +75,10 @@ it("a PDF is at home in a session that is about its paper, and not in one that o
     [raftGuide, pdf],
     [about!, pdf],
     [raftGuide, about!],
+    [raftGuide, raftGuide],
     [raftGuide, standalone(boats, "boats")],
   ] as const;
-  expect(pairs.map(([guide, entry]) => isGuideTo(guide, entry))).toEqual([true, false, false, false]);
+  expect(pairs.map(([guide, entry]) => isGuideTo(guide, entry))).toEqual([true, false, false, false, false]);
 });
 
 describe("the viewer", () => {
@@ -95,12 +103,12 @@ describe("the viewer", () => {
     folder.sessions,
   );
   const [entry] = club.sessions;
-  const [onRaft, onBoats, onGulls] = entry!.session.readings.map((reading) =>
-    describePaper(entry!, reading, [...shipped, folder, club], builtInLabs),
-  );
+  const describeAll = () =>
+    entry!.session.readings.map((reading) => describePaper(entry!, reading, [...shipped, folder, club], builtInLabs));
 
   it("offers each paper its own guide, with the guide's terms before the session's", () => {
     const own = entry!.session.key;
+    const [onRaft, onBoats, onGulls] = describeAll();
     expect([onRaft, onBoats, onGulls].map((each) => [each!.guide?.session, each!.words])).toEqual([
       [raftGuide.uri, [...raftGuide.session.key, ...own]],
       ["boats/guide.md", [...folder.sessions[0]!.session.key, ...own]],
@@ -110,18 +118,72 @@ describe("the viewer", () => {
   });
 
   it("offers a built-in guide neither itself nor its mentions twice", () => {
+    const [onRaft] = describeAll();
     const inGuide = describePaper(raftGuide, raft, shipped, builtInLabs);
     const inCopy = describePaper({ ...raftGuide, origin: "workspace" }, raft, shipped, builtInLabs);
     expect([inGuide.guide, inCopy.mentions, onRaft!.mentions]).toEqual([undefined, inGuide.mentions, inGuide.mentions]);
   });
 
+  it("takes the terms of a guide folder that has no article, without offering it as a guide", () => {
+    const terms = seasonOf("terms", {
+      fileName: "guide.md",
+      source: `${groupFile(1, [boats]).source}\n${key("berth")}`,
+    });
+    const [week] = seasonOf("week", withText(groupFile(2, [boats]), key("ours")), terms.sessions).sessions;
+    const { guide, words } = describePaper(week!, week!.session.readings[0]!, [terms], []);
+    expect([guide, words]).toEqual([undefined, [...terms.sessions[0]!.session.key, ...week!.session.key]]);
+    expect(words).toHaveLength(2);
+  });
+
+  it("shows a season's own mentions, and those of the guide that differ in their place or their sentence", () => {
+    const mentioning = (source: SessionEntry, ...mentions: readonly (readonly [string, string])[]) => {
+      const paperMentions = mentions.map(([place, sentence]) => ({ reading: raft.id, place, sentence, anchor: "" }));
+      const changed = { ...source, session: { ...source.session, paperMentions } };
+      return { ...club, sessions: [changed] };
+    };
+    const own = mentioning({ ...raftGuide, origin: "workspace", folder: "copy" }, ["§1", "A"]);
+    const guide = mentioning(raftGuide, ["§1", "A"], ["§1", "B"], ["§2", "A"]);
+    const other = mentioning({ ...raftGuide, origin: "workspace", folder: "other" }, ["§9", "Z"]);
+    const { mentions } = describePaper(own.sessions[0]!, raft, [other, own, guide], []);
+    expect(mentions.map(({ place, sentence }) => place + sentence)).toEqual(["§1A", "§1B", "§2A"]);
+  });
+
+  it("gets the details of a PDF on its own, and the chapter of a session's reading", () => {
+    const reading = { ...raft, title: "Harbours, chapter 2" };
+    const [alone, inSession] = (["pdf", "workspace"] as const).map((origin) =>
+      describePaper({ ...entry!, origin }, reading, [], []),
+    );
+    const { title, authors, year } = reading;
+    expect([alone!.details, alone!.chapter]).toMatchObject([{ title, authors, year, isGuess: false }, undefined]);
+    expect([inSession!.details, inSession!.chapter]).toMatchObject([undefined, { book: "Harbours" }]);
+  });
+
+  it("offers further reading its own simulation, and counts it as shipped only if it has one", () => {
+    const asRole = (role: "primary" | "related") => ({
+      ...raftGuide,
+      uri: role,
+      session: { ...raftGuide.session, readings: [{ ...raft, role }] },
+    });
+    const [about, citing] = [asRole("primary"), asRole("related")];
+    const labOf = (each: SessionEntry, labs = builtInLabs) =>
+      describePaper(each, each.session.readings[0]!, [], labs).lab;
+    expect([labOf(citing), labOf(citing, []), labOf(about)]).toEqual(["raft", undefined, undefined]);
+    const shippedIn = (sessions: readonly SessionEntry[], labs = builtInLabs) =>
+      findShippedPaper(raft, [{ ...club, sessions }], labs)?.entry.uri;
+    expect([shippedIn([citing, about]), shippedIn([citing]), shippedIn([citing], [])]).toEqual([
+      "primary",
+      "related",
+      undefined,
+    ]);
+  });
+
   it("leads from a bibliography's entry to that paper's guide and to the reader's copy of it", async () => {
     const library = { annotatable: async () => [...shipped, club] };
     const files = {
-      all: async () => [
-        { entry, reading: raft.id },
-        ...["other", raft.id].map((reading) => ({ entry: raftGuide, reading })),
-      ],
+      all: async (entries: readonly SessionEntry[]) =>
+        [{ entry, reading: raft.id }, ...["other", raft.id].map((reading) => ({ entry: raftGuide, reading }))].filter(
+          (file) => entries.includes(file.entry!),
+        ),
     };
     const find = (text: string) => findCitedPaper(text, library as never, files as never);
     expect([await find(`D. Ongaro and J. Ousterhout. ${raft.title}. In ATC, 2014.`), await find("Unknown.")]).toEqual([

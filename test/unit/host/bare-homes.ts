@@ -67,31 +67,34 @@ export async function openHomes(files: Record<string, string> = {}, settings: Re
     world.remoteName = undefined;
     vi.useRealTimers().unstubAllEnvs().restoreAllMocks();
   });
-  const reader = {
+  let services = await openWindow(state, subscriptions);
+  return {
     disk,
-    services: await openWindow(state, subscriptions),
+    get services() {
+      return services;
+    },
     /** Replaces the window, so that it reads whatever a test has changed on disk. */
     reopen: async (): Promise<void> => {
       close();
-      reader.services = await openWindow(state, subscriptions);
+      services = await openWindow(state, subscriptions);
     },
     setHome: async (path: string): Promise<void> => {
       await workspace.getConfiguration("idsrg.notes").update("home", path);
-      await reader.services.library.refresh();
+      await services.library.refresh();
     },
-    boats: async () => (await reader.services.library.session("spring/s1"))!,
+    boats: async () => (await services.library.session("spring/s1"))!,
     /** Adds a PDF to My papers. */
     lamps: async (path = "/reader/Harbour Lamps.pdf"): Promise<SessionEntry> => {
-      const { library, standalonePapers } = reader.services;
+      const { library, standalonePapers } = services;
       disk.put(path, "%PDF-1.4");
       const viewed = await standalonePapers.view(uri(path), await fingerprintsOf(uri(path)));
       return joinMyPapers(library, await currentEntry(library, viewed));
     },
     /** Adds a note, whose id comes from its first word. */
-    add: (entry: SessionEntry, body: string, to = reader.services.notes.index.destinationOf(entry)) => {
+    add: (entry: SessionEntry, body: string, to = services.notes.index.destinationOf(entry)) => {
       const id = `n-${body.split(" ")[0]!.toLowerCase()}`;
       const note = { id, kind: "note", done: false, body, target: { session: "", quote } } as const;
-      return reader.services.notes.change(entry, to, { kind: "add", note });
+      return services.notes.change(entry, to, { kind: "add", note });
     },
     textOf: (path: string): string => disk.textsUnder("")[path.slice(1)]!,
     rename: (from: string, to: string) => disk.rename(uri(from), uri(to)),
@@ -102,13 +105,12 @@ export async function openHomes(files: Record<string, string> = {}, settings: Re
     /** Returns the first word of each of a session's notes, by the path of their file. */
     wordsOn: async (entry: SessionEntry): Promise<Record<string, readonly string[]>> =>
       Object.fromEntries(
-        (await reader.services.notes.index.filesOf(entry)).map(({ markdown, notes }) => [
+        (await services.notes.index.filesOf(entry)).map(({ markdown, notes }) => [
           markdown.path,
           notes.map(({ body }) => body.split(" ")[0]!).toSorted(),
         ]),
       ),
   };
-  return reader;
 }
 
 export type Reader = Awaited<ReturnType<typeof openHomes>>;

@@ -17,7 +17,7 @@ afterEach(() => void vi.useRealTimers().unstubAllEnvs());
 /** Texts by their paths. As everywhere below, a path starts from the season's folder, /vault/spring. */
 type Files = Readonly<Record<string, string>>;
 
-const at = (path: string) => Uri.joinPath(Uri.file("/vault/spring"), path) as NoteFolder["uri"];
+const at = (path: string) => Uri.joinPath(Uri.file("/vault/spring"), path) as unknown as NoteFolder["uri"];
 const pathOf = ({ path }: { readonly path: string }): string =>
   path.replace("/vault/spring/", "").replace("/vault/", "../");
 

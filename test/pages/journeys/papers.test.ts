@@ -46,7 +46,8 @@ test("the guide and the paper link to each other, and a note on the paper surviv
   expect((await heading.boundingBox())?.y).toBeLessThan(400);
 
   await window.run("idsrg.findInPaper");
-  await page.keyboard.type("recapitulates the outstanding requests");
+  // Typed key by key, a prefix of the phrase would report "3 of 4" too.
+  await page.keyboard.insertText("recapitulates the outstanding requests");
   await page.getByRole("status").getByText("3 of 4").waitFor();
   await window.run("idsrg.newQuestion");
   await page.keyboard.type("Which clerk?");

@@ -34,24 +34,35 @@ const beforeValue = String.raw`(?:${colon}|[*_]*[ \t]*(?:\||\bis\b)?[ \t]*(?=[*_
 const valuePattern = String.raw`\(not published\)|\d[\d -]*\d\b|[^\s|]*[^\s|.,;)]`;
 const credentialValue = new RegExp(`(${credentialPattern}${beforeValue})(${valuePattern})`, "gi");
 const labelledValue = new RegExp(`(${credentialPattern}${colon})(${valuePattern})`, "gi");
-/** For a passage that is known to be about a call, where any word after the label may be the value. */
-const wordAfterLabel = new RegExp(
-  String.raw`(${credentialPattern}[*_]*[ \t]+(?:is[ \t]+)?)(?!is\b)(?=[*_"“\x60]*\w)(${valuePattern})`,
-  "gi",
-);
+/** The start of a line or list item, or the place of a link that has been withheld. */
+const beforeLabel = String.raw`(?:^[ \t>*_-]*(?:\d+[.)] [*_]*)?|${escapeRegExp(withheldText)},? \(?)`;
+const serviceName = String.raw`\b(?:zoom|teams|webex|jitsi|meeting)(?:['’]s)? `;
+const isPhrase = String.raw`[*_]*(?: for \w+(?: \w+)?)? is +`;
+/** After these labels, a word is the value only if it ends its clause. "Password hashing" elsewhere is a title. */
+const doubtfulLabel = [
+  String.raw`(?:${beforeLabel}${credentialPattern}|\bpasscode)[*_]* +(?:[-–—] +)?`,
+  String.raw`(?:${beforeLabel}|[|\t,;(] *)(?:the )?${credentialPattern}${isPhrase}`,
+  String.raw`^\|[ *_]*${credentialPattern}[ *_]*\|? *(?=[^|\n]*\|\s*$)`,
+].join("|");
+const certainLabel = String.raw`(?:${serviceName}${credentialPattern}|\bpasscode)${isPhrase}`;
+const plainWord = String.raw`[*_"“\x60]*\w(?:[^\s|,;()[\]]*[^\s|,;()[\].!])?`;
+const clauseEnd = String.raw`(?:[.!](?:\s|$)| *(?:[|\t,;)]|$))`;
+/** A value that has neither a colon nor a digit. */
+const plainValue = new RegExp(`(${certainLabel}|(?:${doubtfulLabel})(?=${plainWord}${clauseEnd}))${plainWord}`, "gim");
 /** A credential that can only be a call's, with its value. */
 const callCredential = new RegExp(
   [
     String.raw`\b(?:passcode|kenncode|(?:meeting|webinar)[ -]?id)\b${beforeValue}[^\s(]`,
-    String.raw`\b(?:zoom|teams|webex|jitsi|meeting)(?:['’]s)? (?:pass(?:code|word)|pin)\b(?:${beforeValue}| is )[^\s(]`,
+    String.raw`${serviceName}(?:pass(?:code|word)|pin)\b(?:${beforeValue}| is )[^\s(]`,
   ].join("|"),
   "i",
 );
 /** Words that show a password or PIN to be a call's. */
 const callWords =
   /\b(?:zoom|teams|webex|jitsi|dial[ -]in|call (?:link|password|pin)|passcode|kenncode|(?:meeting|webinar)[ -]?(?:id|password|pin)|access code)\b/i;
-const leadingValue = new RegExp(String.raw`^[\s>*_|-]*${credentialPattern}(?:${beforeValue}| is )`, "i");
-const leadingCredential = new RegExp(String.raw`^[\s>*_|-]*${credentialPattern}`, "i");
+const leadingLabel = String.raw`^[\s>*_|-]*(?:\d+[.)] [*_]*)?${credentialPattern}`;
+const leadingValue = new RegExp(String.raw`${leadingLabel}(?:${beforeValue}| is )`, "i");
+const leadingCredential = new RegExp(leadingLabel, "i");
 
 /** The parts of a season that say where it meets. */
 export interface Schedule {
@@ -99,20 +110,12 @@ const redactLinks = (text: string, calls: RegExp, references?: References): stri
   });
 
 /** Replaces the call links and passcodes in a text, keeping its lines. */
-export const redactCalls = (text: string, calls: RegExp): string =>
-  redactCredentials(
-    redactLinks(text, calls)
-      .replace(calls, withheldText)
-      .replace(/[^\s|]+/g, (word) => (decoded(word).search(calls) < 0 ? word : withheldText)),
-  );
-
-/** Any word after a label may be the password, but only in a line or cell that gives the call's details. */
-const redactPasswords = (text: string): string =>
-  text.replace(/[^|\r\n]+/g, (part) =>
-    part.includes(withheldText) || callCredential.test(part) || leadingValue.test(part) || /^\W*passcode/i.test(part)
-      ? redactCredentials(part, wordAfterLabel)
-      : part,
-  );
+export function redactCalls(text: string, calls: RegExp): string {
+  const withoutLinks = redactLinks(text, calls)
+    .replace(calls, withheldText)
+    .replace(/[^\s|]+/g, (word) => (decoded(word).search(calls) < 0 ? word : withheldText));
+  return redactCredentials(redactCredentials(withoutLinks), plainValue);
+}
 
 /** Redacts only the paragraphs about a call, since a session's own text may well discuss passwords. */
 export function redactCallParagraphs(text: string, calls: RegExp): string {
@@ -123,7 +126,7 @@ export function redactCallParagraphs(text: string, calls: RegExp): string {
       decoded(paragraph).search(calls) >= 0 ||
       callWords.test(paragraph) ||
       (isAboutCall && leadingCredential.test(paragraph));
-    return isAboutCall ? redactPasswords(redactCalls(paragraph, calls)) : paragraph;
+    return isAboutCall ? redactCalls(paragraph, calls) : paragraph;
   });
   // A link may be defined in another paragraph.
   return redactLinks(redacted, calls, readReferences(text));
@@ -213,7 +216,7 @@ interface Calls {
 }
 
 const redactDetails = (text: string, { links, codes }: Calls): string =>
-  redactCredentials(redactCalls(text, links), wordAfterLabel).replace(codes, "(not published)");
+  redactCalls(text, links).replace(codes, "(not published)");
 
 /** Withholds each passage about a call whole, since any of its words may be a passcode. */
 function withoutCallPassages(markdown: string, calls: Calls): string {
@@ -225,7 +228,7 @@ function withoutCallPassages(markdown: string, calls: Calls): string {
     isAboutCall = calls.isIn(text) || (isAboutCall && continuesCall(text));
     if (!isAboutCall) return text;
     // A link's definition is removed below, with the links that use it.
-    if (/^\s*\[[^^][^\]]*\]:/.test(text)) return redactCredentials(text, wordAfterLabel);
+    if (/^\s*\[[^^][^\]]*\]:/.test(text)) return redactCredentials(text, plainValue);
     const isInFence = fenced.has(splitIntoLines(markdown.slice(0, offset)).length - 1);
     return isInFence ? redact(text) : withheldPassage(text, redact);
   });

@@ -184,13 +184,33 @@ describe("in a file for a public repository", () => {
     [`${link}\nPassword is tulip`, `${withheld}\nPassword is (not published)`],
     ["The Zoom passcode is tulip.", "The Zoom passcode is (not published)."],
     [`| Password hashing | ${link} pin tulip |`, `| Password hashing | ${withheld} pin (not published) |`],
-    ["Some teams share a password manager.", "Some teams share a password manager."],
+    [`${link}\nPassword tulip`, `${withheld}\nPassword (not published)`],
+    [`- Join ${link}\n- **Password** tulip`, `- Join ${withheld}\n- **Password** (not published)`],
+    [`${link}\n\n1. PIN tulip`, `${withheld}\n\n1. PIN (not published)`],
+    [`| Zoom | ${link} |\n| Passcode | tulip |`, `| Zoom | ${withheld} |\n| Passcode | (not published) |`],
+    [`| Mon | ${link} password - tulip |`, `| Mon | ${withheld} password - (not published) |`],
+    [`## Join ${link}, the passcode for it is tulip`, `## Join ${withheld}, the passcode for it is (not published)`],
+    ["The Zoom password is tulip for everyone.", "The Zoom password is (not published) for everyone."],
+    [`Mon,Zoom,passcode tulip,Ada`, `Mon,Zoom,passcode (not published),Ada`],
     [`> ${link}\n>\n> The password: tulip`, `> ${withheld}\n>\n> The password: (not published)`],
     [
       `${link}\nKnock twice. \nWait.\nThe password: tulip`,
       `${withheld}\nKnock twice. \nWait.\nThe password: (not published)`,
     ],
   ])("%j becomes %j", (text, redacted) => expect(redactCallParagraphs(text, calls)).toBe(redacted));
+
+  it.each([
+    "Some teams share a password manager.",
+    "Some teams say that the password is dead.",
+    "Passcode entry on phones is slow.",
+    "2099-01-08,The Password Thicket,Ada,LINK",
+    "2099-01-08\tLINK\tPassword Thicket\tAda",
+    "| Mon | Password hashing | LINK |",
+    "| Mon | LINK | [Password hashing](https://example.org/p.pdf) |",
+    "Join LINK to discuss [Password hashing](https://example.org/p.pdf) and PIN entry.",
+  ])("%j loses nothing but its link", (text) => {
+    expect(redactCallParagraphs(text.replace("LINK", link), calls)).toBe(text.replace("LINK", withheld));
+  });
 
   it.each([
     ["Attic, passcode lamp", "Attic, passcode lamp shade"],

@@ -19,6 +19,7 @@ import { ignoring } from "../../wire/failures";
 import { standaloneSeasonName } from "../library/built-in-sessions";
 import type { CoreServices } from "../library/core";
 import { markdownFor, type NoteFiles, noteFilesFor } from "../library/note-locations";
+import { ownsIdIn } from "../library/papers/paper-list";
 import { indexIn } from "../library/papers/standalone-papers";
 import {
   baseName,
@@ -99,11 +100,12 @@ export async function moveHome(
   for (const picture of pictures)
     if (!token.isCancellationRequested) await copyPicture(picture, samePlace(change, picture));
   const present = await personalFilesIn(services, change.to);
+  const clashes = await clashingIds(services, change);
   const outcomes: ("moved" | "merged")[] = [];
   const failures: string[] = [];
   for (const owned of files) {
     if (token.isCancellationRequested) break;
-    await moveOrMerge(services, change, owned, present).then(
+    await moveOrMerge(services, change, owned, present, clashes).then(
       (outcome) => outcomes.push(outcome),
       (error: unknown) => failures.push(`${baseName(owned.file.markdown)}: ${errorMessage(error)}`),
     );
@@ -144,6 +146,12 @@ async function copyPaperLists({ paperIndexes: indexes }: HomeServices, { from, t
   }
 }
 
+/** Returns the ids of the former folder's papers, removed ones included, that mean another paper in the new one. */
+async function clashingIds({ library }: HomeServices, { from, to }: HomeChange): Promise<ReadonlySet<string>> {
+  const papers = await library.standalonePapers.known();
+  return new Set(papers.filter((paper) => ownsIdIn(paper, from) && !ownsIdIn(paper, to)).map(({ id }) => id));
+}
+
 /** Includes the pictures of drafts and of deleted notes, and the folder's other images that a note shows. */
 async function picturesToCopy(
   { notes }: HomeServices,
@@ -175,9 +183,10 @@ async function moveOrMerge(
   change: HomeChange,
   { entry, file }: OwnedFile,
   present: readonly OwnedFile[],
+  clashes: ReadonlySet<string>,
 ): Promise<"moved" | "merged"> {
   if (findDirtyDocument(file.markdown)) throw new Error(vscode.l10n.t("It has unsaved changes."));
-  if (entry.pdf?.foreignRoots.includes(String(change.to)))
+  if (entry.seasonName === standaloneSeasonName && clashes.has(entry.session.id))
     throw new Error(vscode.l10n.t("The new folder has another PDF of this name."));
   for (const picture of await picturesShownIn(notes, change, { entry, file }))
     if (!(await haveSameContent(picture, samePlace(change, picture))))

@@ -50,6 +50,12 @@ async function withNoteOnBoats(body = "OLD", files: Record<string, string> = {})
   return reader;
 }
 
+/** Removes the only paper from My papers. Its notes stay. */
+async function removePaper({ services: { library, standalonePapers } }: Reader): Promise<void> {
+  await standalonePapers.remove((await library.standalone())[0]!.pdf!, true);
+  await library.refreshPapers();
+}
+
 describe("the chosen folder", () => {
   it.each([
     ["gets a folder for the notes", "/vault", "Essay.md", vault],
@@ -328,6 +334,19 @@ describe("a name that is in use in the new folder", () => {
     const reader = await openHomes();
     await reader.add(await reader.lamps(), "LAMPS");
     reader.disk.put(`${vault}/${list}`, other);
+    await choose(reader);
+    expect(reader.disk.textsUnder(vault)).toEqual({ [list]: other });
+    expect(world.messages.at(-1)).toBe(stayed("Harbour Lamps.md: The new folder has another PDF of this name."));
+  });
+
+  it("by another PDF keeps a removed paper's notes from it", async () => {
+    const other = listOf({
+      fingerprints: { "harbour-lamps": "1-oil" },
+      details: { "harbour-lamps": { title: "Oil" } },
+    });
+    const reader = await openHomes({ [`${vault}/${list}`]: other });
+    await reader.add(await reader.lamps(), "LAMPS");
+    await removePaper(reader);
     await choose(reader);
     expect(reader.disk.textsUnder(vault)).toEqual({ [list]: other });
     expect(world.messages.at(-1)).toBe(stayed("Harbour Lamps.md: The new folder has another PDF of this name."));

@@ -1,5 +1,6 @@
 // Merges the lists of standalone papers from several notes folders. An id comes from a file's name, so two folders may
 // use one id, such as "paper", for different PDFs. Their fingerprints tell them apart.
+import type { Uri } from "vscode";
 import { addToGroup, memoize } from "../../../base/maps";
 import {
   fingerprintsIn,
@@ -25,6 +26,10 @@ export interface ListedPaper {
   /** The notes folders in which the id means another paper. */
   readonly foreignRoots: readonly string[];
 }
+
+/** Whether a paper's id means that paper in a notes folder, so that the notes filed under it there are its own. */
+export const ownsIdIn = ({ foreignRoots }: Pick<ListedPaper, "foreignRoots">, root: Uri): boolean =>
+  !foreignRoots.includes(root.toString());
 
 interface Listing extends Pick<ListedPaper, "id" | "fingerprint" | "details" | "added"> {
   /** Undefined for the index of viewed PDFs. */

@@ -8,6 +8,7 @@ import { pathReadings } from "../../reading/path/steps";
 import { standaloneSeasonName } from "../library/built-in-sessions";
 import { allSessions, type Catalogue, type SessionEntry, workspaceFirst } from "../library/catalogue";
 import type { SessionLibrary } from "../library/library";
+import { type ListedPaper, ownsIdIn } from "../library/papers/paper-list";
 import { type OwnedFile, ownedFiles } from "./file-owners";
 import type { AnnotatedSession, NotesFile } from "./note-index";
 import type { NoteStore } from "./note-store";
@@ -32,11 +33,13 @@ export async function libraryNotes(store: NoteStore, library: SessionLibrary): P
   const entries = allSessions(workspaceFirst(catalogue));
   const lists = await store.index.notesOfEach(entries);
   const uris = new Set(entries.map(({ uri }) => uri));
-  const paperIds = new Set(entries.flatMap(({ pdf }) => pdf?.id ?? []));
+  const papers = new Map<string, ListedPaper[]>();
+  for (const { pdf } of entries) if (pdf) addToGroup(papers, pdf.id, pdf);
   const files = await ownedFiles(
     store.index,
     library,
-    ({ id }) => id.folder !== standaloneSeasonName || !paperIds.has(id.session),
+    ({ id, root }) =>
+      id.folder !== standaloneSeasonName || !papers.get(id.session)?.some((paper) => ownsIdIn(paper, root)),
   );
   const outside = files.filter(({ entry }) => !uris.has(entry.uri));
   const adopted = new Map<string, (readonly Note[])[]>();

@@ -8,6 +8,7 @@ import { NoteFinder } from "../../../src/host/notes/note-finder";
 import { recentPapers, tagsOfPaper } from "../../../src/host/notes/recent-papers";
 import type { Note } from "../../../src/reading/model/note";
 import { Uri } from "../../stand-in/basics";
+import { workspace } from "../../stand-in/vscode";
 import {
   type BareLibrary,
   boats,
@@ -108,6 +109,18 @@ describe("the list of all notes", () => {
     await window.library.standalonePapers.remove(window.pdf.pdf!, true);
     await window.library.refreshPapers();
     expect(await listed(window)).toEqual(expected);
+  });
+
+  it("has a removed PDF's file although another folder lists another PDF under its id", async () => {
+    const other = myPapers({ mine: { title: oars, pdf: pdfSaying(oars) } })[`${home}/pdfs/papers.json`]!;
+    const window = await openLibrary({ files: { ...ownPdf, ...picnic } });
+    await window.add(window.pdf, citing("mine", "Cited"));
+    await window.library.standalonePapers.remove(window.pdf.pdf!, true);
+    window.disk.put("/vault/pdfs/papers.json", other);
+    await workspace.getConfiguration("idsrg.notes").update("home", "/vault");
+    await window.library.refresh();
+    expect((await window.library.standalone()).map(({ session }) => session.title)).toEqual([oars]);
+    expect(await listed(window)).toEqual({ unmatched: [[pdfNotes, "Cited"]] });
   });
 
   it("has a removed session's file although a PDF has that session's id", async () => {

@@ -9,6 +9,7 @@ import { idInAnchors } from "../../reading/notes/note-copies";
 import {
   emptyPaperIndex,
   fingerprintsIn,
+  idsTakenIn,
   paperDetailsIn,
   withIndexValues,
   withMissingPapers,
@@ -126,18 +127,13 @@ async function copyPaperLists({ paperIndexes: indexes }: HomeServices, { from, t
   for (const season of new Set([standaloneSeasonName, ...(await listFolder(from)).filter(isPersonalSeasonFolder)])) {
     const source = vscode.Uri.joinPath(from, season, baseName(indexIn(from)));
     const target = samePlace({ from, to }, source);
-    const [former, present] = await Promise.all([indexes.read(source), indexes.read(target)]);
+    const [former, present = emptyPaperIndex] = await Promise.all([indexes.read(source), indexes.read(target)]);
     if (!former) continue;
-    // A paper that has been removed keeps its fingerprint, so that no other PDF inherits its notes.
-    const taken = new Set([
-      ...(await indexes.links(target)).keys(),
-      ...fingerprintsIn(present ?? emptyPaperIndex).keys(),
-      ...paperDetailsIn(present ?? emptyPaperIndex).keys(),
-    ]);
+    const taken = new Set([...(await indexes.links(target)).keys(), ...idsTakenIn(present, former)]);
     const links = [...(await indexes.links(source))].flatMap(([id, [link]]) =>
       link && !taken.has(id) ? { ...link, id } : [],
     );
-    const added = withoutPapersOf(former, present ?? emptyPaperIndex);
+    const added = withoutPapersOf(former, present);
     // Two lists agree on a paper by its first fingerprint, whereas its link has that of the PDF's present version.
     if (links.length > 0 || paperDetailsIn(added).size > 0)
       await indexes.linkAll(target, links, (papers) =>

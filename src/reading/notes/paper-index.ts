@@ -68,9 +68,19 @@ export const withMissingPapers = (index: PaperIndex, other: PaperIndex): PaperIn
     index,
   );
 
-/** Returns an index without its links, and without the ids that `other` describes, which may be other PDFs there. */
+/**
+ * Returns the ids that `other` cannot take from `index`: those that it lists, and those that it has for another PDF. A
+ * paper that has been removed keeps its fingerprint, so that no other PDF inherits its notes.
+ */
+export function idsTakenIn(other: PaperIndex, index: PaperIndex): ReadonlySet<string> {
+  const own = fingerprintsIn(index);
+  const foreign = [...fingerprintsIn(other)].flatMap(([id, fingerprint]) => (own.get(id) === fingerprint ? [] : id));
+  return new Set([...paperDetailsIn(other).keys(), ...foreign]);
+}
+
+/** Returns an index without its links, and without the ids that are taken in `other`. */
 export function withoutPapersOf(index: PaperIndex, other: PaperIndex): PaperIndex {
-  const taken = new Set([...fingerprintsIn(other).keys(), ...paperDetailsIn(other).keys()]);
+  const taken = idsTakenIn(other, index);
   const kept = (field: Field) => entriesOf(index.json, field).filter(([id]) => field !== "papers" && !taken.has(id));
   return fields.reduce((rest, field) => withIndexValues(rest, field, kept(field)), emptyPaperIndex);
 }

@@ -56,6 +56,12 @@ async function removePaper({ services: { library, standalonePapers } }: Reader):
   await library.refreshPapers();
 }
 
+/** Deletes the former folder and the extension's storage. */
+async function keepOnlyVault({ disk, reopen }: Reader): Promise<void> {
+  for (const path of disk.paths) if (path.startsWith(home) || path.startsWith("/storage")) disk.remove(path);
+  await reopen();
+}
+
 describe("the chosen folder", () => {
   it.each([
     ["gets a folder for the notes", "/vault", "Essay.md", vault],
@@ -135,8 +141,7 @@ describe("a move", () => {
     expect([filesIn(home), filesIn(vault)]).toEqual([[list], [...lampsPair, list, picture, ...boatsPair]]);
     for (const file of [...lampsPair, picture, ...boatsPair])
       expect(reader.textOf(`${vault}/${file}`)).toBe(before[file]);
-    for (const path of disk.paths) if (path.startsWith(home) || path.startsWith("/storage")) disk.remove(path);
-    await reader.reopen();
+    await keepOnlyVault(reader);
     const { library, standalonePapers } = reader.services;
     expect(await reader.wordsOn((await library.standalone())[0]!)).toEqual({ [`${vault}/${lampsFile}`]: ["LAMPS"] });
     expect((await standalonePapers.known()).map(({ pdf }) => pdf?.file.path)).toEqual(["/reader/Harbour Lamps.pdf"]);
@@ -399,6 +404,16 @@ describe("the lists of papers", () => {
     const papers = await reader.services.library.standalone();
     expect(await Promise.all(papers.map(reader.wordsOn))).toEqual([{ [`${vault}/${lampsFile}`]: ["LAMPS"] }]);
     expect(await linksIn(reader, `${vault}/${list}`)).toEqual({ "harbour-lamps": "/reader/final.pdf" });
+  });
+
+  it("give it a paper that was once removed there", async () => {
+    const reader = await openHomes();
+    const { id, fingerprint } = (await reader.lamps()).pdf!;
+    reader.disk.put(`${vault}/${list}`, listOf({ fingerprints: { [id]: fingerprint } }));
+    expect(await choose(reader)).toEqual([expect.stringContaining("holds a list of 1 paper.")]);
+    await keepOnlyVault(reader);
+    expect((await reader.services.library.standalone()).map(({ session }) => session.title)).toEqual(["Harbour Lamps"]);
+    expect(await linksIn(reader, `${vault}/${list}`)).toEqual({ [id]: "/reader/Harbour Lamps.pdf" });
   });
 
   it("give it the PDFs that are attached to sessions, unless it has its own", async () => {

@@ -134,8 +134,9 @@ async function copyPaperLists({ paperIndexes: indexes }: HomeServices, { from, t
       link && !taken.has(id) ? { ...link, id } : [],
     );
     const added = withoutPapersOf(former, present);
+    const hasRemoved = [...fingerprintsIn(added).keys()].some((id) => !Object.hasOwn(former.papers, id));
     // Two lists agree on a paper by its first fingerprint, whereas its link has that of the PDF's present version.
-    if (links.length > 0 || paperDetailsIn(added).size > 0)
+    if (links.length > 0 || paperDetailsIn(added).size > 0 || hasRemoved)
       await indexes.linkAll(target, links, (papers) =>
         withIndexValues(withMissingPapers(papers, added), "fingerprints", [...fingerprintsIn(added)]),
       );

@@ -1,6 +1,7 @@
 // Choosing a personal folder, and moving the notes there without losing or replacing anything.
 import { describe, expect, it, vi } from "vitest";
 import { checkHomeFolder, chooseHomeFolder } from "../../../src/host/notes/home-folder";
+import { libraryNotes } from "../../../src/host/notes/library-notes";
 import { copyPicture, moveFile, moveNoteFiles, removeIfCopied } from "../../../src/host/notes/move-files";
 import { countToMove } from "../../../src/host/notes/move-home";
 import { choosing, type Prompt } from "../../stand-in/prompts";
@@ -355,6 +356,55 @@ describe("a name that is in use in the new folder", () => {
     await choose(reader);
     expect(reader.disk.textsUnder(vault)).toEqual({ [list]: other });
     expect(world.messages.at(-1)).toBe(stayed("Harbour Lamps.md: The new folder has another PDF of this name."));
+  });
+});
+
+describe("an id with notes in the former folder", () => {
+  type State = "listed" | "removed" | "absent";
+
+  // The last column is what the new folder knows by itself afterwards: whose id it is, and whether that is listed.
+  it.each<[State, State, "the same" | "another" | "no", "move" | "stay", string[]]>([
+    ["listed", "listed", "the same", "move", ["lamps listed"]],
+    ["listed", "listed", "another", "stay", ["oil listed"]],
+    ["listed", "removed", "the same", "move", ["lamps listed"]],
+    ["listed", "removed", "another", "stay", ["oil removed"]],
+    ["listed", "absent", "no", "move", ["lamps listed"]],
+    ["removed", "listed", "the same", "move", ["lamps listed"]],
+    ["removed", "listed", "another", "stay", ["oil listed"]],
+    ["removed", "removed", "the same", "move", ["lamps removed"]],
+    ["removed", "removed", "another", "stay", ["oil removed"]],
+    ["removed", "absent", "no", "move", ["lamps removed"]],
+    // In a folder whose list is lost, the id means whichever paper another folder has for it.
+    ["absent", "listed", "the same", "move", ["lamps listed"]],
+    ["absent", "listed", "another", "move", ["oil listed"]],
+    ["absent", "removed", "the same", "move", ["lamps removed"]],
+    ["absent", "removed", "another", "move", ["oil removed"]],
+    ["absent", "absent", "no", "move", []],
+  ])("%s there, and %s in the new one with %s PDF: the notes %s", async (former, present, pdf, outcome, expected) => {
+    const reader = await openHomes();
+    const lamps = await reader.lamps();
+    const { id, fingerprint } = lamps.pdf!;
+    await reader.add(lamps, "LAMPS");
+    if (former !== "listed") await removePaper(reader);
+    if (former === "absent") reader.disk.remove(`${home}/${list}`);
+    const fingerprints = { [id]: pdf === "another" ? "1-oil" : fingerprint };
+    const details = present === "listed" ? { [id]: { title: "Theirs" } } : {};
+    if (present !== "absent") reader.disk.put(`${vault}/${list}`, listOf({ fingerprints, details }));
+    await reader.reopen();
+    await choose(reader);
+    const [folder, message] =
+      outcome === "move"
+        ? [vault, `Your notes are now in ${vault}.`]
+        : [home, stayed("Harbour Lamps.md: The new folder has another PDF of this name.")];
+    expect(world.messages.at(-1)).toBe(message);
+    expect(reader.disk.paths.filter((path) => path.endsWith(lampsFile))).toEqual([`${folder}/${lampsFile}`]);
+    const { sessions, unmatched } = await libraryNotes(reader.services.notes, reader.services.library);
+    expect([...sessions, ...unmatched].flatMap(({ notes }) => notes.map(({ body }) => body))).toEqual(["LAMPS"]);
+    await keepOnlyVault(reader);
+    const known = (await reader.services.standalonePapers.known()).map(
+      (paper) => `${paper.fingerprint === fingerprint ? "lamps" : "oil"} ${paper.isInMyPapers ? "listed" : "removed"}`,
+    );
+    expect(known).toEqual(expected);
   });
 });
 

@@ -81,7 +81,11 @@ export function idsTakenIn(other: PaperIndex, index: PaperIndex): ReadonlySet<st
 /** Returns an index without its links, and without the ids that are taken in `other`. */
 export function withoutPapersOf(index: PaperIndex, other: PaperIndex): PaperIndex {
   const taken = idsTakenIn(other, index);
-  const kept = (field: Field) => entriesOf(index.json, field).filter(([id]) => field !== "papers" && !taken.has(id));
+  // The times decide under which folder a paper's progress is stored, so a paper that `other` has known gets none.
+  const known = fingerprintsIn(other);
+  const isLeftOut = (field: Field, id: string): boolean =>
+    field === "papers" || taken.has(id) || (field === "added" && known.has(id));
+  const kept = (field: Field) => entriesOf(index.json, field).filter(([id]) => !isLeftOut(field, id));
   return fields.reduce((rest, field) => withIndexValues(rest, field, kept(field)), emptyPaperIndex);
 }
 

@@ -456,6 +456,15 @@ describe("the lists of papers", () => {
     expect(await linksIn(reader, `${vault}/${list}`)).toEqual({ "harbour-lamps": "/reader/final.pdf" });
   });
 
+  it("leave the progress on a paper that was once removed there under the same folder", async () => {
+    const reader = await openHomes();
+    const { id, fingerprint } = (await reader.lamps()).pdf!;
+    reader.disk.put(`${vault}/${list}`, listOf({ fingerprints: { [id]: fingerprint } }));
+    await choose(reader);
+    const roots = (await reader.services.library.standalone()).map(({ pdf }) => pdf?.roots[0]);
+    expect(roots).toEqual([encodeURI(`file://${vault}`)]);
+  });
+
   it("give it a paper that was once removed there", async () => {
     const reader = await openHomes();
     const { id, fingerprint } = (await reader.lamps()).pdf!;

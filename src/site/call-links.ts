@@ -34,26 +34,14 @@ const beforeValue = String.raw`(?:${colon}|[*_]*[ \t]*(?:\||\bis\b)?[ \t]*(?=[*_
 const valuePattern = String.raw`\(not published\)|\d[\d -]*\d\b|[^\s|]*[^\s|.,;)]`;
 const credentialValue = new RegExp(`(${credentialPattern}${beforeValue})(${valuePattern})`, "gi");
 const labelledValue = new RegExp(`(${credentialPattern}${colon})(${valuePattern})`, "gi");
-/** The start of a line or list item, or the place of a link that has been withheld. */
-const beforeLabel = String.raw`(?:^[ \t>*_-]*(?:\d+[.)] [*_]*)?|${escapeRegExp(withheldText)},? \(?)`;
-const serviceName = String.raw`\b(?:zoom|teams|webex|jitsi|meeting)(?:['’]s)? `;
-const isPhrase = String.raw`[*_]*(?: for \w+(?: \w+)?)? is +`;
-/** After these labels, a word is the value only if it ends its clause. "Password hashing" elsewhere is a title. */
-const doubtfulLabel = [
-  String.raw`(?:${beforeLabel}${credentialPattern}|\bpasscode)[*_]* +(?:[-–—] +)?`,
-  String.raw`(?:${beforeLabel}|[|\t,;(] *)(?:the )?${credentialPattern}${isPhrase}`,
-  String.raw`^\|[ *_]*${credentialPattern}[ *_]*\|? *(?=[^|\n]*\|\s*$)`,
-].join("|");
-const certainLabel = String.raw`(?:${serviceName}${credentialPattern}|\bpasscode)${isPhrase}`;
-const plainWord = String.raw`[*_"“\x60]*\w(?:[^\s|,;()[\]]*[^\s|,;()[\].!])?`;
-const clauseEnd = String.raw`(?:[.!](?:\s|$)| *(?:[|\t,;)]|$))`;
-/** A value that has neither a colon nor a digit. */
-const plainValue = new RegExp(`(${certainLabel}|(?:${doubtfulLabel})(?=${plainWord}${clauseEnd}))${plainWord}`, "gim");
+const labelBeforeWord = new RegExp(String.raw`${credentialPattern}[*_ |"“\x60–—-]+[a-z\d]`, "i");
+/** A label without a colon, and the rest of its line. Any of those words may be the value. */
+const wordsAfterLabel = new RegExp(String.raw`(${credentialPattern}[*_]* +)[^\s(:=|](?:.*\S)?`, "i");
 /** A credential that can only be a call's, with its value. */
 const callCredential = new RegExp(
   [
     String.raw`\b(?:passcode|kenncode|(?:meeting|webinar)[ -]?id)\b${beforeValue}[^\s(]`,
-    String.raw`${serviceName}(?:pass(?:code|word)|pin)\b(?:${beforeValue}| is )[^\s(]`,
+    String.raw`\b(?:zoom|teams|webex|jitsi|meeting)(?:['’]s)? (?:pass(?:code|word)|pin)\b(?:${beforeValue}| is )[^\s(]`,
   ].join("|"),
   "i",
 );
@@ -110,12 +98,12 @@ const redactLinks = (text: string, calls: RegExp, references?: References): stri
   });
 
 /** Replaces the call links and passcodes in a text, keeping its lines. */
-export function redactCalls(text: string, calls: RegExp): string {
-  const withoutLinks = redactLinks(text, calls)
-    .replace(calls, withheldText)
-    .replace(/[^\s|]+/g, (word) => (decoded(word).search(calls) < 0 ? word : withheldText));
-  return redactCredentials(redactCredentials(withoutLinks), plainValue);
-}
+export const redactCalls = (text: string, calls: RegExp): string =>
+  redactCredentials(
+    redactLinks(text, calls)
+      .replace(calls, withheldText)
+      .replace(/[^\s|]+/g, (word) => (decoded(word).search(calls) < 0 ? word : withheldText)),
+  );
 
 /** Redacts only the paragraphs about a call, since a session's own text may well discuss passwords. */
 export function redactCallParagraphs(text: string, calls: RegExp): string {
@@ -215,22 +203,37 @@ interface Calls {
   readonly isIn: (text: string) => boolean;
 }
 
+/**
+ * Withholds the words after a label, in each line or cell that gives a call's details. This is a guess, so it is applied
+ * to the website, and never to the season's own files.
+ */
+const withoutWordsAfterLabels = (text: string): string =>
+  text.replace(/[^|\r\n]+/g, (part) => {
+    const from = callCredential.test(part) || continuesCall(part) ? 0 : part.indexOf(withheldText);
+    return from < 0 ? part : part.slice(0, from) + redactCredentials(part.slice(from), wordsAfterLabel);
+  });
+
 const redactDetails = (text: string, { links, codes }: Calls): string =>
-  redactCalls(text, links).replace(codes, "(not published)");
+  withoutWordsAfterLabels(redactCalls(text, links)).replace(codes, "(not published)");
+
+/** Whether a password may have stayed behind when a call's link was moved out of the season's files. */
+const mayHaveLeftPassword = (text: string): boolean => text.includes(withheldText) && labelBeforeWord.test(text);
 
 /** Withholds each passage about a call whole, since any of its words may be a passcode. */
 function withoutCallPassages(markdown: string, calls: Calls): string {
   const redact = (text: string): string => redactDetails(text, calls);
-  let isAboutCall = false;
+  let followsCall = false;
+  let position = { offset: 0, line: 0 };
   const fenced = fencedLines(readIntendedBlocks(markdown));
   const rest = markdown.replace(passage, (text, offset: number) => {
     if (!/\w/.test(text)) return text;
-    isAboutCall = calls.isIn(text) || (isAboutCall && continuesCall(text));
+    const isAboutCall = calls.isIn(text) || (followsCall && continuesCall(text));
+    followsCall = isAboutCall || text.includes(withheldText);
     if (!isAboutCall) return text;
     // A link's definition is removed below, with the links that use it.
-    if (/^\s*\[[^^][^\]]*\]:/.test(text)) return redactCredentials(text, plainValue);
-    const isInFence = fenced.has(splitIntoLines(markdown.slice(0, offset)).length - 1);
-    return isInFence ? redact(text) : withheldPassage(text, redact);
+    if (/^\s*\[[^^][^\]]*\]:/.test(text)) return text.replace(/\n[^]*/, withoutWordsAfterLabels);
+    position = { offset, line: position.line + splitIntoLines(markdown.slice(position.offset, offset)).length - 1 };
+    return fenced.has(position.line) ? redact(text) : withheldPassage(text, redact);
   });
   return redactLinks(rest, calls.links, readReferences(markdown)).replace(passage, (text) =>
     calls.isIn(text) ? redact(text) : text,
@@ -254,7 +257,7 @@ export function callFilter(season: Schedule, moved: readonly string[] = []): Cal
   const callsWith = (patterns: readonly string[]): Calls => {
     const anyCode = [...new Set(patterns)].join("|") || "(?!)";
     const codes = new RegExp(String.raw`(?<![a-z\d]|\d\.)(?:${anyCode})(?![a-z\d])`, "gi");
-    return { links, codes, isIn: (text) => namesCall(text) || text.search(codes) >= 0 };
+    return { links, codes, isIn: (text) => namesCall(text) || mayHaveLeftPassword(text) || text.search(codes) >= 0 };
   };
   const hasCall = own.length + places.length > 0;
   const redactField = (value: string, key: string, calls: Calls): string | undefined => {

@@ -73,16 +73,35 @@ it.each([
 );
 
 it.each([
-  "## The Zoom passcode is SECRET",
-  "| Monday | CALL, password SECRET | Boats |",
-  "CALL\n\n| PIN SECRET |",
-  "```\nopen CALL\npasscode SECRET\n```",
-  "[Note]: join CALL, password SECRET",
-])("a passage that is not withheld whole loses a passcode that has no colon: %j", (text) =>
-  expect(publishedBody(text.replace("CALL", link).replace("SECRET", "lamp"))).toBe(
-    text.replace("CALL", withheld).replace("SECRET", "(not published)"),
+  ["## The Zoom passcode is lamp", "## The Zoom passcode …"],
+  ["## Join CALL, the passcode for it is now lamp", "## Join CALL, the passcode …"],
+  ["| Monday | CALL, password lamp | Boats |", "| Monday | CALL, password … | Boats |"],
+  ["| Monday | CALL | password - lamp |", "| Monday | CALL | password … |"],
+  ["| The password thicket | CALL | [PIN entry](a.pdf) |", "| The password thicket | CALL | [PIN entry](a.pdf) |"],
+  ["CALL\n\n| PIN lamp |", "CALL\n\n| PIN … |"],
+  ["```\nopen CALL\npasscode lamp\n```", "```\nopen CALL\npasscode …\n```"],
+  ["[Note]: join CALL, password lamp", "[Note]: join CALL, password …"],
+  ['Boats.\n\n[c]: CALL "Zoom passcode is lamp"', "Boats.\n\n"],
+])("a passage that is not withheld whole loses a passcode that has no colon: %j", (text, published) =>
+  expect(publishedBody(text.replace("CALL", link))).toBe(
+    published.replace("CALL", withheld).replace("…", "(not published)"),
   ),
 );
+
+it.each([
+  "Join CALL (password lamp).",
+  "Join CALL. The Zoom password is now lamp.",
+  "Join CALL. The password is lamp.",
+  "CALL\n\nPassword lamp",
+  "CALL\n\n1. Passcode lamp",
+  "- Join CALL\n- **Password** lamp",
+  "| Zoom | CALL |\n| Passcode | lamp |",
+  "## Join CALL with password lamp",
+])("a passcode stays off the website after its link has been moved out of %j", (text) => {
+  const written = text.replace("CALL", link);
+  const stored = redactCallParagraphs(written, callLinkPattern({ sessions: [] }, []));
+  expect(publishedBody(written) + publishedBody(stored)).not.toContain("lamp");
+});
 
 it("the password below a link's definition is withheld too", () =>
   expect(publishedBody(`[call]: ${link}\nPassword lamp`)).toBe("\nPassword (not published)"));
@@ -179,19 +198,6 @@ describe("in a file for a public repository", () => {
     [`Join https://safelinks.example/?url=${encodeURIComponent(link)} today`, `Join ${withheld} today`],
     ["|Zoom|https://zoom&#46;us/j/1|Boats|", `|Zoom|${withheld}|Boats|`],
     ["Password: tulip\n\nWords.", "Password: (not published)\n\nWords."],
-    [`Join ${link} (password tulip).`, `Join ${withheld} (password (not published)).`],
-    [`${link}\n\nPasscode tulip`, `${withheld}\n\nPasscode (not published)`],
-    [`${link}\nPassword is tulip`, `${withheld}\nPassword is (not published)`],
-    ["The Zoom passcode is tulip.", "The Zoom passcode is (not published)."],
-    [`| Password hashing | ${link} pin tulip |`, `| Password hashing | ${withheld} pin (not published) |`],
-    [`${link}\nPassword tulip`, `${withheld}\nPassword (not published)`],
-    [`- Join ${link}\n- **Password** tulip`, `- Join ${withheld}\n- **Password** (not published)`],
-    [`${link}\n\n1. PIN tulip`, `${withheld}\n\n1. PIN (not published)`],
-    [`| Zoom | ${link} |\n| Passcode | tulip |`, `| Zoom | ${withheld} |\n| Passcode | (not published) |`],
-    [`| Mon | ${link} password - tulip |`, `| Mon | ${withheld} password - (not published) |`],
-    [`## Join ${link}, the passcode for it is tulip`, `## Join ${withheld}, the passcode for it is (not published)`],
-    ["The Zoom password is tulip for everyone.", "The Zoom password is (not published) for everyone."],
-    [`Mon,Zoom,passcode tulip,Ada`, `Mon,Zoom,passcode (not published),Ada`],
     [`> ${link}\n>\n> The password: tulip`, `> ${withheld}\n>\n> The password: (not published)`],
     [
       `${link}\nKnock twice. \nWait.\nThe password: tulip`,
@@ -202,7 +208,10 @@ describe("in a file for a public repository", () => {
   it.each([
     "Some teams share a password manager.",
     "Some teams say that the password is dead.",
-    "Passcode entry on phones is slow.",
+    "The iPhone passcode is entangled with the device key.",
+    "Join LINK, no passcode needed.",
+    "Join LINK. The passcode is in the calendar invite.",
+    "- Join LINK\n- Password hashing\n- PIN entry",
     "2099-01-08,The Password Thicket,Ada,LINK",
     "2099-01-08\tLINK\tPassword Thicket\tAda",
     "| Mon | Password hashing | LINK |",

@@ -160,19 +160,6 @@ it.each(["https://zoom.us/j/1?pwd=SECRET", "https://calls.example/SECRET", "pass
   },
 );
 
-it("takes a password out of a removed row if only another row shows it to be a call's", async () => {
-  const row = "2099-01-08,Password is tulip,Old Logs";
-  const sheet = `Date,Notes,Paper\n${row}\n2099-01-15,https://zoom.us/j/1,Lamps\n`;
-  const { root, read, write } = repository({});
-  const folder = join(root, "sessions/club");
-  await writeSeason(importSource(root, "club.csv", sheet.replace(`${row}\n`, "")), folder, []);
-  write("sessions/club/group-page.md", sheet);
-  write("sessions/club/group-page.json", JSON.stringify({ source: "club.csv", removed: [row] }));
-  for (const { fix } of await findExposures([folder])) await fix?.apply();
-  for (const name of ["group-page.md", "group-page.json"])
-    expect(String(read(`sessions/club/${name}`))).not.toContain("tulip");
-});
-
 it("leaves a paper's link that starts like the place of a removed row", async () => {
   const link = "https://conference.example/2099/papers/lamps";
   const row = "2099-01-08,https://conference.example/2099,Old Logs";

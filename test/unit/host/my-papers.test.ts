@@ -8,7 +8,7 @@ import { indexIn, StandalonePapers } from "../../../src/host/library/papers/stan
 import { Uri } from "../../stand-in/basics";
 import { choosing } from "../../stand-in/prompts";
 import { window, world } from "../../stand-in/vscode";
-import { start, uri } from "./bare-papers";
+import { entry, start, uri } from "./bare-papers";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
 beforeEach(() => void vi.useFakeTimers().setTimerTickMode("nextTimerAsync"));
@@ -133,6 +133,19 @@ it("a tab's paper joins with the details that another tab has read since, and on
   ]);
 });
 
+it("a session has no paper to add to My papers", async () => {
+  expect(await joinMyPapers({ standalonePapers: open().papers } as never, entry)).toBe(entry);
+});
+
+it("each paper's session has its own latest details", async () => {
+  const { papers, view, paper } = open();
+  const titles = async () => (await papers.seasons()).flat().map(({ session }) => `${session.id}: ${session.title}`);
+  await view("/reader/tides.pdf");
+  await papers.identify(await paper(), guess);
+  await view("/reader/gulls.pdf", "%PDF gulls");
+  expect((await titles()).toSorted()).toEqual(["gulls: gulls", "tides: On Tides"]);
+});
+
 it("papers share a season unless they share an id, and each season has URIs of its own", async () => {
   const { papers, disk, view } = open();
   for (const root of ["/former", home, "/club/notes"]) disk.put(`${root}/pdfs/papers.json`, listing(root));
@@ -229,6 +242,17 @@ describe("a paper's details", () => {
     disk.put(`${home}/pdfs/papers.json`, listing("Draft").replace('"Draft"', '"Draft","authors":["A"]'));
     await papers.guessAgain(await paper(), guess);
     expect([(await paper()).details, listsWith(guess.title)]).toEqual([guess, [home]]);
+  });
+
+  it.each([
+    ["gives its id to another PDF", listing("Mine")],
+    ["has removed it", JSON.stringify({ version: 1, papers: {}, fingerprints: { tides: "9-Tides" } })],
+  ])("that are guessed again for a group's paper stay out of a personal list that %s", async (_, personal) => {
+    const { papers, disk, paper } = open();
+    disk.put("/club/notes/pdfs/papers.json", listing("Tides"));
+    disk.put(`${home}/pdfs/papers.json`, personal);
+    await papers.guessAgain(await paper(), guess);
+    expect([(await paper()).details, disk.textsUnder(home)]).toEqual([guess, { "pdfs/papers.json": personal }]);
   });
 
   it("reach a group's list only when they are confirmed, and keep their citation key", async () => {

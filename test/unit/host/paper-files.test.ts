@@ -1,7 +1,8 @@
 // Which file a reading opens, as files are renamed, copied and listed by two computers.
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
+import { fingerprintForms } from "../../../src/host/library/compat/fingerprint-forms";
 import { followOpenFiles } from "../../../src/host/library/papers/follow-open-files";
-import { findMovedPdf, fingerprintsOf } from "../../../src/host/library/papers/fingerprint";
+import { findMovedPdf, fingerprintsOf, lastingPathOf } from "../../../src/host/library/papers/fingerprint";
 import { isLinkable, PaperFiles } from "../../../src/host/library/papers/paper-files";
 import { PaperTexts } from "../../../src/host/library/papers/paper-texts";
 import { fileVersion, readPaperFile, requirePdf, resourceHandlers } from "../../../src/host/library/papers/read-files";
@@ -92,6 +93,16 @@ it.each([
   expect((await findMovedPdf(uri(`${folder}/a.pdf`), undefined))?.path).toBe(expected && `${folder}/${expected}`);
 });
 
+it.each([
+  ["/old/library/boats/a.pdf", "/drive/boats/a.pdf", true],
+  ["/library/boats/a.pdf", "/library/boats/b.pdf", false],
+  ["/library/boats/a.pdf", "/library/gulls/a.pdf", false],
+  ["/old/zotero/storage/ABCD1234/a.pdf", "/drive/storage/ABCD1234/b.pdf", true],
+  ["/zotero/storage/ABCD1234/a.pdf", "/zotero/storage/EFGH5678/a.pdf", false],
+])("%s is %s in a library that has moved: %s", (former, present, expected) => {
+  expect(lastingPathOf(uri(former)) === lastingPathOf(uri(present))).toBe(expected);
+});
+
 it("the search for a moved PDF reads only files of its size, and survives one that has gone", async () => {
   const { disk } = start();
   for (const [name, text] of Object.entries({ a: "%PDF longer", b: "%PDF two", c: "%PDF one" }))
@@ -138,6 +149,52 @@ it("an import takes a linked file for its paper only while it has the same size"
   const known = [same, overwritten].map((file) => ({ pdf: { file, fingerprint: "8-linked" } }));
   const pdfs = await recognisePdfs([same!, overwritten!, gone!], known as never, () => {});
   expect([...pdfs.values()].map(({ fingerprint }) => fingerprint)).toEqual(["8-linked", undefined, undefined]);
+});
+
+describe("an import reads a file only if it may be a copy:", () => {
+  const forms = fingerprintForms(bytesOf("%PDF one"));
+  const other = fingerprintOfBytes(bytesOf("%PDF two"));
+  const linked = (path: string, fingerprint?: string) => ({ pdf: { file: uri(path), fingerprint } });
+
+  it.each([
+    ["not if its size is unique", [], [{ fingerprint: "99-other" }], undefined],
+    ["of another file in the import", ["/b.pdf"], [], forms[0]],
+    ["of a paper whose file is missing", [], [{ fingerprint: other }], forms[0]],
+    ["of a paper's present file", [], [linked("/b.pdf", other)], forms[0]],
+    [
+      "of a paper that has another form of its fingerprint",
+      [],
+      [{ fingerprint: other }, { fingerprint: forms[1] }],
+      forms[1],
+    ],
+    ["not if it is linked already", ["/b.pdf"], [linked("/a.pdf")], undefined],
+  ])("%s", async (_, others, known, fingerprint) => {
+    const { disk } = start();
+    const paths = ["/a.pdf", ...others];
+    for (const path of paths) disk.put(path, "%PDF one");
+    const pdfs = await recognisePdfs(paths.map(uri), known as never, () => {});
+    const pdf = pdfs.get("file:///a.pdf");
+    expect([pdf?.file.path, pdf?.fingerprint, disk.requests.includes("readFile /a.pdf")]).toEqual([
+      "/a.pdf",
+      fingerprint,
+      fingerprint !== undefined,
+    ]);
+  });
+});
+
+it("a PDF is recognised among readings that name no file", async () => {
+  const { files } = start();
+  const listing = entryListing([{}, { file: "../../a.pdf" }]);
+  expect((await files.readingOf(uri("/club/a.pdf"), [], [listing]))?.reading).toBe("r2");
+});
+
+it.each([true, false])("a PDF's link reaches a notes folder only if it is in My papers: %s", async (isInMyPapers) => {
+  const { disk, files } = start();
+  const paper = entryListing([{}], { seasonName: "pdfs", pdf: { isInMyPapers } } as never);
+  disk.put("/club/a.pdf", "%PDF");
+  await files.attach(paper, "r1", uri("/club/a.pdf"));
+  const isShared = JSON.stringify(disk.textsUnder("/club/notes")).includes("a.pdf");
+  expect([(await files.find(paper, "r1"))?.path, isShared]).toEqual(["/club/a.pdf", isInMyPapers]);
 });
 
 it("a reading's last fingerprint does not pass to another paper that takes its id", async () => {
@@ -603,6 +660,14 @@ describe("the text of PDFs", () => {
     expect(extract).toHaveBeenCalledTimes(2);
   });
 
+  it("of the other files is extracted after one that this window has extracted", async () => {
+    const { extract, open } = openTexts();
+    const texts = open();
+    await texts.extract(uri("/club/oars.pdf"), extract);
+    await texts.extractMissing(extract);
+    expect(await texts.load(token)).toBe(0);
+  });
+
   it("is extracted once if two pages offer at the same time", async () => {
     const { extract, open } = openTexts();
     const texts = open();
@@ -612,6 +677,11 @@ describe("the text of PDFs", () => {
 
   it.each([
     ["comes from an earlier release", (text: string) => text.replace('"wasRead":true,', ""), 0],
+    [
+      "may record a failed read",
+      (text: string) => JSON.stringify({ ...JSON.parse(text), wasRead: undefined, pages: [] }),
+      2,
+    ],
     ["is damaged", () => "{ torn", 2],
   ])("is loaded from a cache that %s, as far as it can be", async (_, change, missing) => {
     const { disk, extract, open } = openTexts();

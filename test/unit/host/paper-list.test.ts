@@ -1,6 +1,7 @@
 import { expect, it } from "vitest";
-import { mergePaperLists } from "../../../src/host/library/papers/paper-list";
+import { mergePaperLists, ownsIdIn } from "../../../src/host/library/papers/paper-list";
 import { parsePapers } from "../../../src/reading/notes/paper-index";
+import { Uri } from "../../stand-in/basics";
 
 const listing = (fingerprint: string, details?: object) => ({
   fingerprints: { paper: fingerprint },
@@ -34,6 +35,11 @@ it("keeps apart the notes of different PDFs with one name, even if one was remov
     ["Fog", ["b"], ["home", "a", "c"]],
     [undefined, ["c"], ["home", "a", "b"]],
   ]);
+});
+
+it("a paper owns the notes under its id in every folder but those where the id means another", () => {
+  const paper = { foreignRoots: ["file:///club"] };
+  expect(["/club", "/reader"].map((root) => ownsIdIn(paper, Uri.file(root) as never))).toEqual([false, true]);
 });
 
 it("takes neither a damaged list nor an attached file for another paper", () => {

@@ -104,6 +104,16 @@ it("a reading shares progress only while its session names the same PDF", async 
   expect(seen).toEqual([[2], [1, 2], [2]]);
 });
 
+it("a reading whose PDF was replaced does not share progress again when the sessions are reloaded", async () => {
+  const { list, tick, ticksIn } = openWindow();
+  await list(informal(), formal());
+  await tick(informal(), 1);
+  await tick(formal(), 2);
+  await list(informal(), formal("tides"));
+  await list(informal(), formal("tides"));
+  expect(ticksIn(formal("tides"))).toEqual([2]);
+});
+
 it("a reading gets the progress on a PDF as soon as that is attached to it", async () => {
   const { list, tick, ticksIn, files, settle } = openWindow();
   await list(informal(), formal("absent"));

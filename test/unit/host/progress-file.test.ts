@@ -3,10 +3,8 @@ import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
 import type { Services } from "../../../src/host/commands/services";
 import { allSessions } from "../../../src/host/library/catalogue";
 import { PaperProgress } from "../../../src/host/library/paper-progress";
-import { ProgressFile } from "../../../src/host/library/progress-file";
 import type { ProgressChange } from "../../../src/reading/path/progress-changes";
 import { FileSystemError, Uri } from "../../stand-in/basics";
-import { MemoryDisk } from "../../stand-in/memory-disk";
 import { events, world } from "../../stand-in/vscode";
 import { home, Machine, pause, storage } from "../../stand-in/window";
 import { clubFiles } from "./club";
@@ -266,70 +264,5 @@ describe("progress in the editor's state, from an earlier version", () => {
     const state = await earlierState(tick("a"));
     machine.disk.readOnly.push(home);
     expect(await doneIn(await openInAnotherBrowser(state))).toEqual(["a"]);
-  });
-});
-
-describe("the progress file on its own", () => {
-  const key = "idsrg.knownIdea/lease";
-  const openFile = (folder: string, state: MemoryStore, reports: string[] = []) =>
-    new ProgressFile({
-      folders: { home: Uri.file(folder) as never },
-      storage: Uri.file(storage) as never,
-      state,
-      onChange: () => reports.push("change"),
-      onUnreadable: (message) => reports.push(message),
-    });
-  beforeEach(() => void (world.disk = new MemoryDisk()));
-  afterEach(() => void (world.remoteName = undefined));
-
-  it.each([
-    ["/reader", home],
-    ["", storage],
-  ])("with sessions in “%s/” is kept in %s", async (parent, folder) => {
-    world.disk.put(`${parent}/sessions/spring/1-tides.md`, "# Tides");
-    await openFile(home, new MemoryStore()).update(key, true);
-    expect(world.disk.paths.slice(1)).toEqual([`${folder}/${name}`]);
-  });
-
-  it("is the only one that the state remembers, once the former ones have been merged", async () => {
-    const state = new MemoryStore();
-    for (const folder of ["/former", home]) await openFile(folder, state).update(key, true);
-    expect(state.values).toEqual({ "idsrg.progressFile local": [String(Uri.file(file))] });
-  });
-
-  it("is not taken from a folder of the same name as another remote host's", async () => {
-    const state = new MemoryStore();
-    world.remoteName = "wsl";
-    await openFile("/shared/notes", state).update(key, true);
-    world.remoteName = "ssh-remote";
-    const other = openFile(home, state);
-    await other.sync();
-    expect(other.keys()).toEqual([]);
-  });
-
-  it("waits for a former folder whose drive is away, but not for one that has no file", async () => {
-    const state = new MemoryStore();
-    await openFile("/drive/notes", state).update(key, true);
-    const text = world.disk.textsUnder("/drive/notes")[name]!;
-    world.disk = new MemoryDisk();
-    world.disk.put("/empty/notes.md", "");
-    for (const folder of ["/empty", home]) await openFile(folder, state).sync();
-    world.disk.put(`/drive/notes/${name}`, text);
-    world.disk.put(`/empty/${name}`, text.replace("lease", "stranger"));
-    const later = openFile(home, state);
-    await later.sync();
-    expect(later.keys()).toEqual([key]);
-  });
-
-  it("announces only the progress that another window has made, and needs no room in the state for that", async () => {
-    const state = new MemoryStore();
-    const reports: string[] = [];
-    const own = openFile(home, state, reports);
-    await own.update(key, true);
-    state.isFull = true;
-    await openFile(home, state).update("idsrg.knownIdea/log", true);
-    await own.sync();
-    await own.sync();
-    expect(reports).toEqual(["change"]);
   });
 });

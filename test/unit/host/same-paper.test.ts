@@ -191,4 +191,18 @@ describe("the viewer", () => {
       {},
     ]);
   });
+
+  it("finds the copy of a paper that two sessions list, and not that of another reading with the same id", async () => {
+    const season = groupSeasonEntry(
+      [groupFile(1, [boats]), groupFile(2, ["Counting Gulls on the Pier", boats])].map((file) => ({
+        ...file,
+        source: file.source.replaceAll('"authors":[]', '"authors":["Ann Author"]'),
+      })),
+    );
+    const [, second] = season.sessions;
+    const library = { annotatable: async () => [season] };
+    const files = { all: async () => ["r1", "r2"].map((reading) => ({ entry: second, reading })) };
+    const { copy } = await findCitedPaper(`A. Author. ${boats}. 2020.`, library as never, files as never);
+    expect(copy).toEqual({ session: second!.uri, reading: "r2" });
+  });
 });

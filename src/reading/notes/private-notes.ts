@@ -101,6 +101,12 @@ function scopeAfter(part: Part, before: Scope, isClosedBelow: (opening: string) 
   return { section, comment: isStray ? undefined : unclosed.opening };
 }
 
+/** Whether a comment starts in a note's label and runs on below it, as when an editor comments out selected lines. */
+function isCommentedOut(note: NoteBlock): boolean {
+  const label = note.title.trim();
+  return mayHaveComment(label) && findComments(label).some(({ isClosed }) => !isClosed);
+}
+
 /**
  * Whether a comment touches a note's quotation without lying within one line of its words. The quotation, the
  * attribution and the body are published separately, and none of them would show where such a comment lies.
@@ -148,7 +154,7 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
       else if (above && isNoteText(above) && (isBelowTag || continuesItem || section)) summary ??= "note above";
     } else if (notes.has(part.id)) continue;
     else if (isFilePrivate) notes.set(part.id, "file");
-    else if (comment || hasSplitComment(part)) notes.set(part.id, "comment");
+    else if (comment || isCommentedOut(part) || hasSplitComment(part)) notes.set(part.id, "comment");
     else if (section || ranges[at] || isInPrivateItem || isIntroduced || inTaggedItems.has(at))
       notes.set(part.id, "section");
     else notes.set(part.id, scopes.length > 0 && mayTagNote(parts[at + 1], part) ? "text below" : undefined);

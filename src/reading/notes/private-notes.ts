@@ -16,6 +16,7 @@ import { isPrivateNotesFile } from "../publishing/private-files";
 import { hasRangeEnd, hasRangeMark, rangeDepthAfter } from "../publishing/private-ranges";
 import { withheldLines } from "../publishing/private-text";
 import type { Note } from "../model/note";
+import { withoutSharedIndent } from "./note-extent";
 import { splitLead } from "./note-line";
 import { notesInTaggedItems } from "./note-nesting";
 import { type NoteBlock, type NotesFile, type Part, rawTextOf } from "./notes-file";
@@ -28,33 +29,44 @@ interface Scope {
   readonly comment?: string | undefined;
 }
 
-/** Returns the scope before each part, and after the last. */
-function scopesOf({ parts }: NotesFile): readonly Scope[] {
+/** What holds at either end of a part. A note starts at its label, below the opening of its list item or callout. */
+interface Around<T> {
+  readonly before: T;
+  readonly after: T;
+}
+
+function scopesOf({ parts }: NotesFile): readonly Around<Scope>[] {
   const lastClosings = new Map(
     [...commentMarks.keys()].map((mark) => [mark, parts.findLastIndex((part) => hasSpareClosing(part, mark))]),
   );
-  let scope: Scope = {};
-  const scopes = parts.map(
-    (part, at) =>
-      (scope = scopeAfter(withTagComment(part, parts[at - 1]), scope, (mark) => (lastClosings.get(mark) ?? 0) > at)),
-  );
-  return [{}, ...scopes];
+  let after: Scope = {};
+  return parts.map((part, at) => {
+    const isClosedBelow = (mark: string): boolean => (lastClosings.get(mark) ?? 0) > at;
+    const before = scopeAfter({ kind: "text", raw: openingOf(part) }, after, isClosedBelow);
+    after = scopeAfter(withTagComment(part, parts[at - 1]), before, isClosedBelow);
+    return { before, after };
+  });
 }
 
-/** Returns the number of private ranges that are open before each part, and after the last. */
-function rangesOf({ parts }: NotesFile): readonly number[] {
+const openingOf = (part: Part): string => (part.kind === "note" ? part.opening : "");
+
+/** Returns the numbers of private ranges that are open around each part. */
+function rangesOf({ parts }: NotesFile): readonly Around<number>[] {
   // A note's quotation may repeat a mark from the session.
-  const texts = parts.map((part) => (part.kind === "note" ? part.rest : rawTextOf(part)));
-  const lastEnd = texts.findLastIndex(hasRangeEnd);
-  let depth = 0;
-  const after = texts.map((text, at) => {
-    if (!hasRangeMark(text)) return depth;
-    const lines = linesWithoutCode(text.trimEnd()).filter(Boolean);
+  const textOf = (part: Part): string => (part.kind === "note" ? part.between + part.typed + part.rest : part.raw);
+  const lastEnd = parts.findLastIndex((part) => hasRangeEnd(openingOf(part) + textOf(part)));
+  const linesOf = (text: string): readonly string[] =>
+    hasRangeMark(text) ? linesWithoutCode(text.trimEnd()).filter(Boolean) : [];
+  const depthAfter = (depth: number, lines: readonly string[]): number =>
+    Math.max(lines.reduce(rangeDepthAfter, depth), 0);
+  let after = 0;
+  return parts.map((part, at) => {
+    const before = depthAfter(after, linesOf(openingOf(part)));
     // As with a comment, a stray mark covers only its own note, unless it is that note's last line.
-    const isStray = parts[at]?.kind === "note" && depth === 0 && lastEnd <= at;
-    return (depth = Math.max(lines.slice(isStray ? -1 : 0).reduce(rangeDepthAfter, depth), 0));
+    const isStray = part.kind === "note" && before === 0 && lastEnd <= at;
+    after = depthAfter(before, linesOf(textOf(part)).slice(isStray ? -1 : 0));
+    return { before, after };
   });
-  return [0, ...after];
 }
 
 /** A major heading starts a part, so a comment that tags it ends the part above. */
@@ -71,11 +83,16 @@ function hasSpareClosing(part: Part, opening: string): boolean {
   return closing === opening ? count(closing) % 2 === 1 : count(closing) > count(opening);
 }
 
+/** Returns a note's text in a form in which its label is no section's heading, and its indentation makes no code. */
+function standingAlone(raw: string, title: string): string {
+  const text = `${title.replace(/^#+/, "")}\n${raw.slice(title.length)}`;
+  return withoutSharedIndent(splitIntoLines(text)).join("\n");
+}
+
 function scopeAfter(part: Part, before: Scope, isClosedBelow: (opening: string) => boolean): Scope {
-  const raw = rawTextOf(part);
+  const raw = rawTextOf(part).slice(openingOf(part).length);
   if (!hasPrivateMarks(raw) && !before.comment && !(before.section && /[#=-]/.test(raw))) return before;
-  // A note's first line is never a section's heading, even if it is written as one.
-  const own = part.kind === "note" ? raw.replace(part.title, (title) => `${title.replace(/^#+/, "")}\n`) : raw;
+  const own = part.kind === "note" ? standingAlone(raw, part.title) : raw;
   const lines = splitIntoLines(before.comment ? `${before.comment}\n${own}` : own);
   const text = lines.join("\n");
   const blocks = readIntendedBlocks(text);
@@ -140,7 +157,8 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
   let isInPrivateItem = false;
   let isIntroduced = false;
   for (const [at, part] of parts.entries()) {
-    const { section, comment } = scopes[at] ?? {};
+    const { section, comment } = scopes[at]?.before ?? {};
+    const isInRange = (ranges[at]?.before ?? 0) > 0;
     const above = parts[at - 1];
     const isBelowTag = above !== undefined && scopes.length > 0 && hasPrivateTag(rawTextOf(above));
     const continuesItem: boolean = /^[ \t>]/.test(rawTextOf(part)) && (isBelowTag || isInPrivateItem);
@@ -149,13 +167,13 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
     if (part.kind === "text") {
       if (part.owner !== undefined) continue;
       if (comment) summary ??= "comment";
-      else if (ranges[at]) summary ??= "note above";
+      else if (isInRange) summary ??= "note above";
       // A heading ends a note, though its author may have meant to go on with it.
       else if (above && isNoteText(above) && (isBelowTag || continuesItem || section)) summary ??= "note above";
     } else if (notes.has(part.id)) continue;
     else if (isFilePrivate) notes.set(part.id, "file");
     else if (comment || isCommentedOut(part) || hasSplitComment(part)) notes.set(part.id, "comment");
-    else if (section || ranges[at] || isInPrivateItem || isIntroduced || inTaggedItems.has(at))
+    else if (section || isInRange || isInPrivateItem || isIntroduced || inTaggedItems.has(at))
       notes.set(part.id, "section");
     else notes.set(part.id, scopes.length > 0 && mayTagNote(parts[at + 1], part) ? "text below" : undefined);
   }
@@ -221,13 +239,13 @@ export function marksForTextBelow(file: NotesFile, id: string): string {
   const next = file.parts[at + 1];
   const part = file.parts[at];
   if (!part || !(hasPrivateMarks(rawTextOf(part)) || rawTextOf(part).includes("-->"))) return "";
-  const [before = {}, after = {}] = scopesOf(file).slice(at, at + 2);
+  const { before, after }: Around<Scope> = scopesOf(file)[at] ?? { before: {}, after: {} };
   const isCommentChanged = before.comment !== after.comment;
   const closing = isCommentChanged && before.comment ? commentMarks.get(before.comment) : undefined;
   const heading = next?.kind === "note" && after.section !== before.section ? after.section?.raw : undefined;
   const opening = isCommentChanged && next ? after.comment : undefined;
-  const [depthBefore = 0, depthAfter = 0] = rangesOf(file).slice(at, at + 2);
-  const rangeEnds = Array.from({ length: depthBefore - depthAfter }, () => "#private/end");
+  const depths = rangesOf(file)[at] ?? { before: 0, after: 0 };
+  const rangeEnds = Array.from({ length: depths.before - depths.after }, () => "#private/end");
   return [closing, ...rangeEnds, heading, opening]
     .flatMap((mark) => (mark ? `${mark}\n\n`.replaceAll("\n", file.eol) : []))
     .join("");

@@ -67,6 +67,18 @@ it.each([
   ["# T|**Note** %% ^n-1|a|@2|b", ["comment", undefined]],
   ["# T|**Note** %% x %% ^n-1|%% a\nb %% c", [undefined]],
   ["# T|@1\n%% a\nb %% c", [undefined]],
+  ["# T|> [!note]\n> %%\n> @1\n> a\n> %%|@2|b", ["comment", undefined]],
+  ["# T|- x\n  <!--\n  - @1\n    a\n  - @2\n    b\n  -->|@3|c", ["comment", "comment", undefined]],
+  [
+    "# T|- x\n  <!-- private -->\n  - @1\n    a\n  - @2\n    b\n  <!-- /private -->|@3|c",
+    ["section", "section", undefined],
+  ],
+  [
+    "- @1\n\t- @2\n\t  a %%\n\t- @3\n\t  b\n\t- @4\n\t  %% c|@5|d",
+    [undefined, undefined, "comment", "comment", undefined],
+  ],
+  ["@1\n<!-- private -->|> a\n>\n> — one, p. 2|b|@2|c|@3|<!-- /private -->|@4|d", ["tag", "section", "tag", undefined]],
+  ["@1|> a\n>\n> — one, p. 2\n>\n> #private/start|b|@2|c|@3|#private/end|@4|d", ["tag", "section", "tag", undefined]],
   ["@1|> a #private\n>\n> — one, p. 2|b", ["tag"]],
   ["@1|> a\n>\n> — one, p. 2 #private|b", ["tag"]],
   ["**Note** on a passage ^n-1|> lost its ledger|a|**Note** on a passage ^n-2|> Leases|b", ["passage", undefined]],
@@ -87,6 +99,7 @@ it.each([
   ["the start of a range of comments", "@1|a|<!-- private -->|@2|b|<!-- /private -->|@3|c", ["tag", undefined]],
   ["the end of a range", "# T|Mine.|#private/start|@1|a|#private/end|@2|b", [undefined]],
   ["the end of a comment", "<!--|@1|a|-->|@2|b", [undefined]],
+  ["no mark, in an item that starts a comment", "# T|- x %%\n  - @1\n  - @2\n    b %%", ["comment"]],
 ])("deleting a note that holds %s leaves the next one as private as it was", (_, text, expected) =>
   expect(causes(afterDeleting(file(text), "n-aaaaaaaaa1"))).toEqual(expected),
 );

@@ -16,7 +16,7 @@ import { isPrivateNotesFile } from "../publishing/private-files";
 import { hasRangeEnd, hasRangeMark, rangeDepthAfter } from "../publishing/private-ranges";
 import { withheldLines } from "../publishing/private-text";
 import type { Note } from "../model/note";
-import { withoutSharedIndent } from "./note-extent";
+import { isBlank, withoutSharedIndent } from "./note-extent";
 import { splitLead } from "./note-line";
 import { notesInTaggedItems } from "./note-nesting";
 import { type NoteBlock, type NotesFile, type Part, rawTextOf } from "./notes-file";
@@ -43,7 +43,7 @@ function scopesOf({ parts }: NotesFile): readonly Around<Scope>[] {
   return parts.map((part, at) => {
     const isClosedBelow = (mark: string): boolean => (lastClosings.get(mark) ?? 0) > at;
     const before = scopeAfter({ kind: "text", raw: openingOf(part) }, after, isClosedBelow);
-    after = scopeAfter(withTagComment(part, parts[at - 1]), before, isClosedBelow);
+    after = scopeAfter(withTagAbove(part, parts[at - 1]), before, isClosedBelow);
     return { before, after };
   });
 }
@@ -69,12 +69,16 @@ function rangesOf({ parts }: NotesFile): readonly Around<number>[] {
   });
 }
 
-/** A major heading starts a part, so a comment that tags it ends the part above. */
-function withTagComment(part: Part, above: Part | undefined): Part {
+/** A major heading starts a part, so a line that tags it ends the part above. */
+function withTagAbove(part: Part, above: Part | undefined): Part {
   if (part.kind !== "text" || !above || !/^#+ /.test(part.raw)) return part;
-  const last = splitIntoLines(rawTextOf(above).trimEnd()).at(-1) ?? "";
-  return isTagComment(last) ? { ...part, raw: `${last}\n${part.raw}` } : part;
+  const lines = splitIntoLines(rawTextOf(above));
+  const last = lines.findLast((line) => !isBlank(line)) ?? "";
+  return isTagComment(last) || isTagLine(lines.at(-2) ?? "") ? { ...part, raw: `${last}\n${part.raw}` } : part;
 }
+
+/** Such a line tags a heading directly below it. */
+const isTagLine = (line: string): boolean => isOnlyTags(line) && !hasRangeMark(line);
 
 /** Whether a part may close a comment that an earlier one has opened with this mark. */
 function hasSpareClosing(part: Part, opening: string): boolean {
@@ -106,9 +110,14 @@ function scopeAfter(part: Part, before: Scope, isClosedBelow: (opening: string) 
     const isDashed = isDashedHeading(block);
     if (section && block.level <= section.level && !isCommented && (section.isDashed || !isDashed)) section = undefined;
     const last = opensWithTags(blocks[at + 1], lines) ? blocks[at + 1] : block;
-    const first = endsWithTagComment(blocks[at - 1], lines) ? (blocks[at - 1]?.end ?? 0) - 1 : block.start;
+    const above = blocks[at - 1];
+    const isTaggedAbove = endsWithTagComment(above, lines) || isTagLine(lines[block.start - 1] ?? "");
+    const first = above && isTaggedAbove ? above.end - 1 : block.start;
     const heading = lines.slice(first, last?.end).join("\n");
-    if (hasPrivateTag(heading)) section ??= { level: block.level, raw: heading, isDashed };
+    if (!hasPrivateTag(heading)) continue;
+    // A heading that is too doubtful to end a section may still outrank it.
+    if (!section || block.level < section.level)
+      section = { level: block.level, raw: heading, isDashed: isDashed && !section };
   }
   if (!unclosed) return { section };
   // A stray mark hides only the rest of its note. One on a line of its own at the very end is meant for what follows.

@@ -18,7 +18,8 @@ const { session } = parse(sessionText({}, "Leases expire.\n\n- Our cluster lost 
 /** "|" stands for a blank line, and "@1" for the first line of a note. */
 const file = (text: string): string =>
   `${text.replaceAll("|", "\n\n").replaceAll(/@(\d)/g, "**Note** ^n-aaaaaaaaa$1")}\n`;
-const causes = (markdown: string) => readNotes(markdown, "", session).notes.map(privacyOf);
+/** Each reading has a session of its own, because the last result is cached for each session. */
+const causes = (markdown: string) => readNotes(markdown, "", { ...session }).notes.map(privacyOf);
 
 function afterDeleting(markdown: string, id: string): string {
   const result = deleteNote({ markdown, anchors: "" }, session, id);
@@ -95,7 +96,7 @@ it.each([
   ["# T|@1|a|<!-- private -->|@2|b|## Draft|c|<!-- /private -->", "note above"],
   ["# T|b|## Annotations|@1|a #private", undefined],
 ])("the summary in %j is private because of %s", (text, cause) =>
-  expect(summaryIn({ markdown: file(text), anchors: "" }, session, "")?.coveredBy).toBe(cause),
+  expect(summaryIn({ markdown: file(text), anchors: "" }, { ...session }, "")?.coveredBy).toBe(cause),
 );
 
 it.each([

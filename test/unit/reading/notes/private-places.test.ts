@@ -1,0 +1,218 @@
+// How far a heading, a range, a comment or a list reaches in a notes file that was edited by hand.
+import { describe, expect, it } from "vitest";
+import { withItemTextAssigned } from "../../../../src/reading/notes/note-nesting";
+import { noteBlocks, type NotesFile, parseNotesFile } from "../../../../src/reading/notes/notes-file";
+import {
+  coversIn,
+  marksForTextBelow,
+  mayTagNote,
+  notesCutOffFromTag,
+} from "../../../../src/reading/notes/private-notes";
+
+const idOf = (number: number | string): string => `n-aaaaaaaaa${number}`;
+
+/** "|" stands for a blank line, "@1" for the first line of a note, and "~" for the attribution that ends a quotation. */
+const markdownOf = (text: string): string =>
+  `${text}\n`
+    .replaceAll("|", "\n\n")
+    .replaceAll("~", "\n>\n> — one, p. 2")
+    .replaceAll(/@(\d)/g, `**Note** ^${idOf("$1")}`);
+
+function parsed(markdown: string): NotesFile {
+  const { parts, eol } = parseNotesFile(markdown, { readings: new Set(["one"]) });
+  return { parts: withItemTextAssigned(parts), eol };
+}
+
+const covers = (markdown: string) => coversIn(parsed(markdown), markdown);
+
+/** Lists what covers each note, with "-" for nothing. A note's own tag is no cover. */
+function noteCovers(markdown: string): string {
+  const { notes } = covers(markdown);
+  return [...new Set(noteBlocks(parsed(markdown)).map(({ id }) => id))].map((id) => notes.get(id) ?? "-").join(", ");
+}
+
+type Case = readonly [rule: string, text: string, expected: string];
+
+const headings: readonly Case[] = [
+  ["a section takes its subsections", "## x #private|@1|a|### y|@2|b|## z|@3|c", "section, section, -"],
+  ["a higher heading ends a section", "### x #private|@1|a|## y|@2|b", "section, -"],
+  ["so does a heading underlined with =", "## x #private|@1|a|y\n===|@2|b", "section, -"],
+  ["a private subsection does not shorten its section", "## x #private|### y #private|### z|@1|a", "section"],
+  ["a private section may follow another", "### x #private|@1|a|## y #private|### z|@2|b", "section, section"],
+  ["dashes end a section that dashes began", "x #private\n---|@1|a|y\n---|@2|b", "section, -"],
+  ["any other heading ends that section too", "x #private\n---|@1|a|## y|@2|b", "section, -"],
+  ["a heading in a comment ends nothing", "### x #private|%% a %%|b %%|### y|%%|@1|b", "section"],
+  [
+    "nor does one in a comment that began above",
+    "## x #private|@1|a|<!--|@2|b|## y|-->|@3|c",
+    "section, comment, section",
+  ],
+  ["a heading below a comment does", "### x #private|%% a %%\n### y|@1|b", "-"],
+  ["a heading above a comment does", "### x #private|### y|%% a %%|@1|b", "-"],
+  ["a comment of tags marks the heading below it", "a|b\n%% #private %%|### x|@1|c|### y|@2|d", "section, -"],
+  ["it does so from the end of a note", "@1|a|<!-- #private -->|## x|@2|b|## y|@3|c", "-, section, -"],
+  ["it marks no heading beyond a rule", "@1|a|%% #private %%|---|b|### x|@2|c", "-, -"],
+  ["a tag alone below a heading marks it", "a|### x|#private|@1|b|### y|@2|c", "section, -"],
+  ["a tag further up marks no heading", "a #private|b|### x|@1|c", "-"],
+  ["a note without marks is covered by a private file", "---\ndraft: true\n---|@1|a|@2|b", "file, file"],
+  ["the first of two notes with one id decides", "## x #private|@1|a|## y|@1|b", "section"],
+];
+
+const comments: readonly Case[] = [
+  ["a stray %% stays in its note", "@1|a %% b|@2|c", "-, -"],
+  ["it does so at the end of a line", "@1|a %%|@2|b", "-, -"],
+  ["it does so above the note's last line", "@1|%%|a|@2|b", "-, -"],
+  ["alone on the last line, it is meant for what follows", "@1|a\n%%|@2|b", "-, comment"],
+  ["a later note may close %%", "@1|a %% b|@2|c|@3|d %% e|@4|f", "-, comment, comment, -"],
+  ["a later note may close <!--", "@1|a <!-- b|@2|c|@3|d --> e|@4|f", "-, comment, comment, -"],
+  ["a whole comment below closes no %%", "@1|a %% b|@2|%% c %%", "-, -"],
+  ["a whole comment below closes no <!--", "@1|a <!-- b|@2|<!-- c -->", "-, -"],
+  ["a mark outside the notes is never stray", "a %% b|@1|c|@2|d", "comment, comment"],
+  ["a mark may be stray after a comment has ended", "a|%%|@1|b %% c <!-- d|@2|e", "comment, -"],
+  ["a comment runs from above a quotation into it", "@1\n%% a|> b %% c~|d", "comment"],
+  ["a comment runs from a quotation into the text typed there", "@1|> a %% b~\n>\n> c %%|d", "comment"],
+  ["one split comment is enough", "@1|> a %%b%% c %%d\n> e%%~|f", "comment"],
+  ["a comment lies on the attribution's line", "@1|> a~. %%b%%|c", "comment"],
+  ["a comment ends above a quotation", "@1\n%% a\nb %%|> c~|d", "-"],
+  ["a comment starts directly below a quotation", "@1|> a %%b%%~\n%%c\nd%%", "-"],
+  ["a comment lies in the last line of a passage", "**Note** on a passage ^n-1|> a\n> b %%c%%|d", "-"],
+];
+
+const ranges: readonly Case[] = [
+  [
+    "a range may start in the middle of a note",
+    "@1|#private/start|a|@2|b|@3|#private/end|@4|c",
+    "-, section, section, -",
+  ],
+  ["a start outside the notes is never stray", "a|#private/start|b|@1|c|@2|d", "section, section"],
+  ["a range may end in the middle of a note", "a|#private/start|@1|#private/end|b|@2|c", "section, -"],
+  ["a start is stray if the last end is above it", "@1|#private/start|a|#private/end|#private/start|b|@2|c", "-, -"],
+  ["spaces below a start leave it the last line", "@1|a|#private/start\n  |@2|b", "-, section"],
+  ["a quotation ends no range", "a|#private/start|@1|> b #private/end~|c|@2|d", "section, section"],
+  ["code ends no range", "a|#private/start|@1|```\n#private/end\n```|@2|b", "section, section"],
+];
+
+const lists: readonly Case[] = [
+  ["a tagged note takes those nested in it", "- @1\n  a #private\n  - @2\n  - @3\n- @4", "-, section, section, -"],
+  ["a tagged item takes the notes in it", "a|- x #private\n  - @1\n  - @2\n- @3", "section, section, -"],
+  ["a private callout takes the notes in it", "a|> [!private]\n> @1\n> b\n>\n> @2\n> c|@3|d", "section, section, -"],
+  ["so does one whose title is a label", "a|> [!private] @1\n> b|@2|c", "section, -"],
+  ["an untagged item takes nothing", "- @1\n  - @2|@3|a #private", "-, -, -"],
+  ["a tagged paragraph takes the list below it", "a|x: #private|- @1\n- @2|@3|b", "section, section, -"],
+  ["it takes a numbered list", "a|x: #private|9. @1\n10. @2", "section, section"],
+  ["it does so below a list of its own", "- b\n- c|x - y: #private|- @1", "section"],
+  ["it takes no list beyond a heading", "a|x: #private|### y|- @1", "-"],
+  ["a tagged item does not take the next", "a|- b\n- x #private|- @1", "-"],
+  ["nor does a numbered one", "a|1. x #private\n2. @1", "-"],
+  ["a tagged note does not take the list below it", "@1|a: #private|- @2", "-, -"],
+  ["an untagged paragraph takes no list", "a %% b %%|- @1", "-"],
+];
+
+describe.each([
+  ["headings", headings],
+  ["comments", comments],
+  ["ranges", ranges],
+  ["lists", lists],
+])("%s", (_, cases) =>
+  it.each(cases)("%s, with either line ending", (_rule, text, expected) => {
+    expect(noteCovers(markdownOf(text))).toBe(expected);
+    expect(noteCovers(markdownOf(text).replaceAll("\n", "\r\n"))).toBe(expected);
+  }),
+);
+
+it.each([
+  ["is in a private file", "---\ndraft: true\n---|a|@1|b", "file"],
+  ["goes on in a comment", "@1|a|%%|@2|b|## x|c|%%", "comment"],
+  ["goes on in a range", "@1|a|#private/start|@2|b|## x|c", "note above"],
+  ["follows a tagged note", "@1|a #private|---|b", "note above"],
+  ["follows a note in a private section", "## x #private|@1|a|### y|b", "note above"],
+  ["goes on in a tagged item", "- @1\n  a #private\n  - @2\n    b %% c %%\n\n  d", "note above"],
+  ["follows a tagged line of a note's item", "- @1\n  - @2\n    a\n\n  b #private|c", "note above"],
+  ["follows an untagged note", "@1|a %% b %%|## x|c", undefined],
+  ["has a tag of its own", "a #private|## x|b|@1|c", undefined],
+  ["is above a tagged note", "a|@1|b #private", undefined],
+  ["is above a tagged note's own item text", "a|- @1\n  - @2\n    b #private\n\n  c #private", undefined],
+])("a summary that %s is covered accordingly", (_, text, expected) =>
+  expect(covers(markdownOf(text)).summary).toBe(expected),
+);
+
+describe("a tag in the text below a note", () => {
+  it.each([
+    ["---|b #private", undefined, true],
+    ["---|b", undefined, false],
+    ["x\n---|b #private", undefined, true],
+    ["## x|b #private", undefined, false],
+    ["## x|b #private", 0, false],
+    ["## x|b #private", 1, true],
+    ["### x|b #private", 0, true],
+    ["### x #private", undefined, true],
+    ["### x #private", 0, false],
+    ["### x #private", 1, true],
+  ])("in %j, if the note has lost %s of its headings, may be the note's: %s", (below, lostBlocks, expected) => {
+    const file = parsed(markdownOf(`@1|a|${below}`));
+    expect(noteBlocks(file).map((note) => mayTagNote(file.parts[1], { ...note, lostBlocks }))).toEqual([expected]);
+  });
+
+  it("covers only the note directly above it", () =>
+    expect(noteCovers(markdownOf("@1|a|@2|b|---|c #private|@3|d"))).toBe("-, text below, -"));
+});
+
+describe("a note that runs into the next may have lost its tag in a merge", () => {
+  it.each([
+    ["two notes do so", "@1|a\n@2|b\n@3|c|#private", [1, 2]],
+    ["half of the notes do so", "@1|a\n@2|b\n@3|c\n@4|d|@5|e|@6|f|@7|g|#private", [1, 2, 3]],
+    ["most notes do so, by habit", "@1|a\n@2|b\n@3|c\n@4|d|@5|e|@6|f|#private", []],
+    ["most do so of those that a note follows", "a|@1|a\n@2|b\n@3|c\n@4|d|## x|@5|e|## y|@6|f|## z|@7|#private", []],
+    ["it has several paragraphs", "@1|a|b\n@2|#private", [1]],
+    ["it ends in its citation", "@1|> a~\n@2|#private", [1]],
+    ["it ends in its passage", `**Note** on a passage ^${idOf(1)}|> a\n@2|#private`, [1]],
+    ["the last tag is its own", "@1|#private\n@2|a", []],
+    ["the last tag is above it", "@1|#private|@2|a\n@3|b", []],
+    ["the tag is in a sentence", "@1|a\n@2|b #private", []],
+    ["the tag is outside the notes", "@1|a\n@2|b|## x|#private", []],
+    ["it runs into a heading instead", "@1|a\n## x|@2|#private", []],
+    ["its blank line has spaces", "@1|a\n \t\n@2|#private", []],
+    ["its last line is a single word", "@1|a\nb\n@2|#private", [1]],
+    ["it is only a label", "@1\n@2|#private", []],
+    ["it is in a callout", "> @1\n> a\n> @2\n> #private", []],
+  ])("when %s", (_, text, numbers) => {
+    for (const markdown of [markdownOf(text), markdownOf(text).replaceAll("\n", "\r\n")])
+      expect([...notesCutOffFromTag(parsed(markdown))]).toEqual(numbers.map(idOf));
+  });
+});
+
+describe("the marks that outlive the second note", () => {
+  it.each([
+    ["the start of a comment", "@1|a|@2|b|%%|@3|c", "%%|"],
+    ["the end of a comment", "@1|a|<!--|@2|b --> c|@3|d", "-->|"],
+    ["the end of one comment and the start of another", "@1|a|<!--|@2|b -->|%%|@3|c", "-->|%%|"],
+    [
+      "the end of each range",
+      "a|#private/start|#private/start|@1|b|@2|#private/end|#private/end|@3|c",
+      "#private/end|#private/end|",
+    ],
+    ["nothing of a comment around it", "@1|a|<!--|@2|b %% c %%|@3|d|-->", ""],
+    ["nothing of a range around it", "a|#private/start|@1|b|@2|c #private|@3|#private/end", ""],
+    ["nothing of a section around it", "## x #private|@1|a|@2|b #private|@3|c", ""],
+    ["nothing of a comment that has no text below it", "@1|a|@2|b|%%", ""],
+    ["nothing of another note", "@1|a|%%|@3|b", ""],
+  ])("are %s", (_, text, marks) => {
+    const expected = marks.replaceAll("|", "\n\n");
+    expect(marksForTextBelow(parsed(markdownOf(text)), idOf(2))).toBe(expected);
+    const windows = markdownOf(text).replaceAll("\n", "\r\n");
+    expect(marksForTextBelow(parsed(windows), idOf(2))).toBe(expected.replaceAll("\n", "\r\n"));
+  });
+
+  it.each([
+    ["### x #private", "@1|a|@2|b|@3|c", "### x #private\n\n"],
+    ["### x #private", "@1|a|@2|b|## y|c", ""],
+    ["### x #private", "@1|a|@2|b", ""],
+    ["### y", "### x #private|@2|b %% c %%|@3|d", ""],
+  ])("include its card's heading %j only if that covers the next note in %j", (heading, text, expected) => {
+    const { parts, eol } = parsed(markdownOf(text));
+    const withHeading = parts.map((part) =>
+      part.kind === "note" && part.id === idOf(2) ? { ...part, rest: `${part.rest}\n${heading}\n\n` } : part,
+    );
+    expect(marksForTextBelow({ parts: withHeading, eol }, idOf(2))).toBe(expected);
+  });
+});

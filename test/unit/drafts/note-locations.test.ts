@@ -132,6 +132,16 @@ describe("editing a note with a citation", () => {
   it("in a paper leaves alone a quotation that was typed rather than selected", () =>
     expect(draftFromNote({ ...note, citation: typedIn }, paperLocator).citation).toBeUndefined());
 
+  it("in a paper does not store the heading at which a section's note is shown", () => {
+    const atHeading: NoteLocator = { ...paperLocator, locationOf: () => ({ kind: "passage", quote, page: 7 }) };
+    expect(changeFromDraft({ ...draftFromNote(note, atHeading), text: "B" }, [note], atHeading)).toEqual({
+      kind: "edit",
+      id: "n-1",
+      fields: { kind: "note", body: "B", audience: "personal" },
+      base: { kind: "note", body: "A" },
+    });
+  });
+
   it("in a guide keeps the citation, or removes it on request", () => {
     const draft = draftFromNote(cited, guideLocator);
     expect(

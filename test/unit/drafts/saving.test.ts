@@ -449,6 +449,14 @@ describe("sharing", () => {
     );
   });
 
+  it.each([
+    ["a note that is now the group's", { ...note, audience: "group" }, "Note shared with the group."],
+    ["a summary that is now the group's", { ...summary, audience: "group" }, "Note shared with the group."],
+    ["a note that is still personal", note, "Note adjusted."],
+  ] as const)("is reported for %s, even if the page had not received it", (_, after, status) => {
+    expect(describeChange({ change: share, before: undefined, after }).status).toBe(status);
+  });
+
   it("is left alone when an edit to a shared note is undone", async () => {
     const { service, saved } = setUp({ ...note, audience: "group" });
     await service.submit({ kind: "edit", id, fields: { body: "New" } });

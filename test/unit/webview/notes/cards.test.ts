@@ -1,6 +1,9 @@
 // Each button, menu item and key of a note's card, from the click to what is stored.
 import { describe, expect, it, vi } from "vitest";
+import { noteStyles } from "../../../../src/webview/notes/note-highlights";
 import { onPage } from "../../../../src/webview/notes/note-location";
+import { watchForCrashes } from "../../../../src/webview/platform/broken-page";
+import { paintHighlight } from "../../../../src/webview/platform/paint-highlight";
 import { statusText } from "../page";
 import { control, controlNames, focusedName, provide, settle } from "../user";
 import { openGuide, type TestNote } from "./guide-page";
@@ -93,6 +96,35 @@ describe("a card", () => {
     await settle();
     expect(find(".note-quote mi").textContent).toBe("x");
     expect(find(".note-quote").textContent).toMatch(/^“lights .* and \$\\nonsense\$”$/);
+  });
+
+  it("gives the browser nothing but ranges to paint, since anything else would interrupt a save", async () => {
+    const { click, press, card, view, quoted } = await openGuide([{ on }, quoting("Nothing similar"), {}]);
+    // Ranges that other tests have painted outlive their pages.
+    for (const name of [...noteStyles, "composing", "candidate", "pointed"]) paintHighlight(`note-${name}`, []);
+    const given: unknown[] = [];
+    vi.spyOn(CSS.highlights, "set").mockImplementation((_, ranges) => (given.push(...ranges), CSS.highlights));
+    await click("Adjust");
+    for (const key of ["ArrowRight", "Enter"]) await press(key);
+    for (const id of ["n-2", "n-3"]) await click("Delete", card(id));
+    view.unmount();
+    expect([quoted(), given.filter((each) => !(each instanceof StaticRange))]).toEqual([[`${on} at`], []]);
+  });
+
+  it("that is not on the page can still be deleted from a list", async () => {
+    const { view, stored } = await openGuide([{}], { host: { withCards: () => [] } });
+    await settle(() => view.cardActions.remove(stored()[0]!));
+    expect(stored()).toEqual([]);
+  });
+
+  it("says that a change has failed, even if its passage is on a page that is no longer drawn", async () => {
+    const { click, text, disk } = await openGuide([{ on, kind: "todo" }]);
+    const crashed = vi.fn();
+    watchForCrashes(crashed, () => {});
+    provide(text, { ranges: () => [] });
+    disk.setFull(true);
+    await click("Done");
+    expect([statusText(), crashed.mock.calls]).toEqual([expect.stringContaining("full"), []]);
   });
 
   it("opens its file, asks the group and opens the page that it cites", async () => {
@@ -217,6 +249,13 @@ describe("a note whose passage has changed", () => {
     expect([quoted()[0], statusText(), focusedName()]).toEqual([sentence, "Attached. Undo", "Edit"]);
   });
 
+  it("keeps its card and the focus when the notes arrive again", async () => {
+    const { service, stored, card } = await openGuide([quoting(reworded, "section-lamps")]);
+    control("Edit").focus();
+    await settle(() => service.receive(structuredClone(stored())));
+    expect(card()?.contains(document.activeElement)).toBe(true);
+  });
+
   it("is listed as unattached, until it is attached to a selection", async () => {
     const { click, select, quoted, find, card } = await openGuide([quoting("Nothing similar")]);
     expect(find(".lost-notes h2").textContent).toBe("Unattached notes (1)");
@@ -262,6 +301,7 @@ describe("Adjust", () => {
     await click("Adjust");
     await press("ArrowRight");
     expect([painted()["pointed"], statusText(), scrolledTo.length]).toEqual([`${on} at`, "Ends with “at”.", 1]);
+    expect(control("End of the passage").closest("aside")?.ariaLabel).toBe("Ends of the passage");
     expect(places()).toEqual(["left: 11px; top: 100px; height: 20px;", "left: 29px; top: 100px; height: 20px;"]);
     expect([document.querySelector(".out-of-view"), await press("a")]).toEqual([null, false]);
     await settle(() => control("End of the passage").blur());

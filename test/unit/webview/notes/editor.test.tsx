@@ -1,6 +1,9 @@
 // Each control and key of a note's editor, and what becomes of a draft that an earlier page left.
 import { describe, expect, it, vi } from "vitest";
+import { SessionNoteSlots } from "../../../../src/webview/guide/session-slots";
 import { fieldHostOf } from "../../../../src/webview/notes/note-field";
+import type { NoteSlots } from "../../../../src/webview/notes/note-slots";
+import { watchForCrashes } from "../../../../src/webview/platform/broken-page";
 import { RestoredDrafts } from "../../../../src/webview/session/paper/restored-drafts";
 import type { NoteDraft } from "../../../../src/wire/note";
 import { statusText } from "../page";
@@ -133,6 +136,21 @@ describe("an editor", () => {
     expect(stored()).toMatchObject([{ citation: { reading: "raft", page: "4", quotation: "terms" } }]);
   });
 
+  it.each([
+    ["no citation", undefined],
+    ["a citation that was typed", { reading: "raft", page: "3", quotation: "terms" }],
+  ])("with %s can still be saved after the guide's last paper has gone", async (_, citation) => {
+    const { click, fill, view, stored } = await openGuide([{ on, citation }]);
+    await settle(() => view.setPapers([{ id: "raft", title: "Raft", own: true }]));
+    await click("Edit");
+    if (!citation) await click("Cite a page");
+    await settle(() => view.setPapers([]));
+    expect(controlNames()).not.toContain("Quotation");
+    await fill("Horns", "Edit your note");
+    await click("Done");
+    expect(stored().map((note) => [note.body, note.citation])).toEqual([["Horns", citation]]);
+  });
+
   it("corrects a quotation, and keeps the printed words by which the note is found", async () => {
     const around = { prefix: "", suffix: "", start: 0 };
     const { click, fill, stored } = await openGuide([
@@ -229,6 +247,55 @@ describe("an editor among others", () => {
   });
 });
 
+// An error in drawing would interrupt the service between a failed save and the editor's return.
+describe("an edit that cannot be saved returns with its text and the reason", () => {
+  async function failToSave({ click, fill, disk, card, drafts }: Awaited<ReturnType<typeof openGuide>>) {
+    await click("Edit", card());
+    await fill("Horns");
+    disk.setFull(true);
+    await click("Done");
+    const reasons = [...document.querySelectorAll(".banner")].map(({ textContent }) => textContent);
+    return { reasons, shown: field()?.value, kept: drafts.all("note").map(({ text }) => text) };
+  }
+  const returned = { reasons: [expect.stringContaining("full")], shown: "Horns", kept: ["Horns"] };
+
+  it.each([
+    ["reworded", "At dusk, lamps are lit by their keepers."],
+    ["removed", "Nothing similar"],
+  ])("if its passage has been %s", async (_, exact) => {
+    const target = { session: "", section: "section-lamps", quote: { exact, prefix: "", suffix: "", start: 9 } };
+    expect(await failToSave(await openGuide([{ target }]))).toEqual(returned);
+  });
+
+  it("on a page that, like a paper, places its own slots and announces no moves", async () => {
+    const arrange: NoteSlots["arrange"] = function (this: NoteSlots, passageOf) {
+      for (const slot of this.all()) passageOf(slot);
+    };
+    provide(SessionNoteSlots.prototype, { arrange, announceMoved: undefined });
+    expect(await failToSave(await openGuide([{}, { body: "Second" }]))).toEqual(returned);
+  });
+
+  it("after the view has lost its text, as while a PDF is being replaced", async () => {
+    const draft: NoteDraft = { key: "session", kind: "note", target: { session: "" }, text: "Half" };
+    const { view, service, show, click, fill, disk, passage, body } = await openGuide([{ on }], { drafts: [draft] });
+    const crashed = vi.fn();
+    watchForCrashes(crashed, () => {});
+    view.unmount();
+    view.arrange();
+    view.repaint();
+    expect([view.positionOf("n-1"), view.startOf(passage(on)), view.noteAt(body, 0)].filter(Boolean)).toEqual([]);
+    await show(<RestoredDrafts {...{ service, view }} query="" />);
+    await click("Continue writing");
+    await fill("Horns");
+    disk.setFull(true);
+    await click("Done");
+    expect(service.state.editors).toMatchObject([
+      { draft: { text: "Horns" }, failure: expect.stringContaining("full") },
+    ]);
+    expect(crashed).not.toHaveBeenCalled();
+  });
+});
+
 describe("the field", () => {
   async function openField() {
     const completeLink = vi.fn(async (query: string) =>
@@ -315,6 +382,18 @@ describe("the field", () => {
     await fill("#le", "Note on this point");
     await press("Control+Enter");
     expect(stored().at(-1)?.body).toBe("#le");
+  });
+
+  it.each([
+    ["the tag has ended", "#lea "],
+    ["the editor cannot suggest a link", "#lea [[Ra"],
+  ])("withdraws its suggestions if %s", async (_, text) => {
+    const { fill, choices, completeLink } = await openField();
+    completeLink.mockRejectedValue(new Error("Busy"));
+    await fill("#lea");
+    expect(choices()).toEqual(["#leader", "#lease"]);
+    await fill(text);
+    expect(choices()).toEqual([]);
   });
 
   it("drops suggestions that arrive after the link has changed, or after the focus has left", async () => {

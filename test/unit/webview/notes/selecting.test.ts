@@ -215,6 +215,22 @@ describe("a guide's notes", () => {
     expect([card(), painted()]).toEqual([null, {}]);
   });
 
+  it("far from the view stay painted while an editor opens", async () => {
+    const { click, painted, find } = await openGuide([{ on: "in fog" }]);
+    find("[data-point]").dataset["box"] = "5000 5100";
+    await click("Add note on this session");
+    expect(painted()["note"]).toBe("in fog");
+  });
+
+  it("are shown, with their drafts, if the browser denies access to its storage", async () => {
+    const { view, service, body, text, card } = await openGuide([{ on: "Ships" }]);
+    service.open({ key: "session", kind: "note", target: { session: "" }, text: "Half" });
+    view.unmount();
+    vi.stubGlobal("localStorage", undefined);
+    await settle(() => view.mount(new SessionNoteSlots(body, text)));
+    expect([card() !== null, control("Note on this session").value]).toEqual([true, "Half"]);
+  });
+
   it("are drawn a slot at a time on a page that is never idle", async () => {
     const { service, stored, card, idle, find } = await openGuide([{ on: "in fog" }]);
     vi.stubGlobal("requestIdleCallback", (work: (deadline: IdleDeadline) => void) =>

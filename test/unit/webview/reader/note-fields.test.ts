@@ -8,6 +8,7 @@ import { stylesOf } from "../../../../src/webview/notes/note-highlights";
 import { trackShortcutSelection } from "../../../../src/webview/notes/shortcut-selection";
 import { enableUndoKeys } from "../../../../src/webview/notes/undo-keys";
 import { useAutosave } from "../../../../src/webview/notes/use-autosave";
+import { watchForCrashes } from "../../../../src/webview/platform/broken-page";
 import type { Note } from "../../../../src/wire/note";
 import { mountHook } from "../mount-hook";
 import { openPage, statusText } from "../page";
@@ -208,6 +209,15 @@ describe("selecting a guide's text by keyboard", () => {
     expect(press("ArrowLeft")).toBe("start, move backward word, extend forward word");
     expect(press("ArrowDown")).toBe("end, move forward line, extend forward word");
     expect([press("a"), press("Escape"), press("ArrowDown")]).toEqual([false, "", false]);
+  });
+
+  it("does not break the page when Escape leaves nothing to scroll to", () => {
+    const { press, selection } = start();
+    const crashed = vi.fn();
+    watchForCrashes(crashed, () => {});
+    press("ArrowDown", { shiftKey });
+    press("Escape");
+    expect([selection.isCollapsed, crashed.mock.calls]).toEqual([true, []]);
   });
 
   it("leaves shortcuts, controls and a selection by mouse alone", () => {

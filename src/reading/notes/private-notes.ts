@@ -172,7 +172,8 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
     const isBelowTag = above !== undefined && scopes.length > 0 && hasPrivateTag(rawTextOf(above));
     const continuesItem: boolean = /^[ \t>]/.test(rawTextOf(part)) && (isBelowTag || isInPrivateItem);
     isInPrivateItem = continuesItem || (part.kind === "note" && opensPrivately(part.opening, part.title));
-    isIntroduced = listedPattern.test(rawTextOf(part)) && (isIntroduced || (isBelowTag && introducesList(above)));
+    const marker = listedPattern.exec(rawTextOf(part))?.[0];
+    isIntroduced = marker !== undefined && (isIntroduced || (isBelowTag && introducesList(above, marker.trimStart())));
     if (part.kind === "text") {
       if (part.owner !== undefined) continue;
       if (comment) summary ??= "comment";
@@ -218,11 +219,10 @@ const isNoteText = (part: Part): boolean => part.kind === "note" || part.owner !
 
 const listedPattern = /^\s*(?:[-*+] |\d+[.)] |>)/;
 
-/** Whether the text between notes ends in something private that would cover a list below it. */
-function introducesList(part: Part): boolean {
+/** Whether the text between notes has something private that would cover an item below it with this marker. */
+function introducesList(part: Part, marker: string): boolean {
   const raw = rawTextOf(part);
-  if (isNoteText(part) || listedPattern.test(splitIntoLines(raw.trimEnd()).at(-1) ?? "")) return false;
-  return withheldLines(`${raw}\n- item`).whole.has(splitIntoLines(raw).length);
+  return !isNoteText(part) && withheldLines(`${raw}\n${marker}item`).whole.has(splitIntoLines(raw).length);
 }
 
 /** Whether the list item or callout around a label is tagged. */

@@ -99,6 +99,7 @@ const lists: readonly Case[] = [
   ["so does one whose title is a label", "a|> [!private] @1\n> b|@2|c", "section, -"],
   ["an untagged item takes nothing", "- @1\n  - @2|@3|a #private", "-, -, -"],
   ["a tagged paragraph takes the list below it", "a|x: #private|- @1\n- @2|@3|b", "section, section, -"],
+  ["it takes a list that starts with other items", "a|x: #private|- b\n- @1|@2|c", "section, -"],
   ["it takes a numbered list", "a|x: #private|9. @1\n10. @2", "section, section"],
   ["it does so below a list of its own", "- b\n- c|x - y: #private|- @1", "section"],
   ["it takes no list beyond a heading", "a|x: #private|### y|- @1", "-"],

@@ -34,9 +34,12 @@ const beforeValue = String.raw`(?:${colon}|[*_]*[ \t]*(?:\||\bis\b)?[ \t]*(?=[*_
 const valuePattern = String.raw`\(not published\)|\d[\d -]*\d\b|[^\s|]*[^\s|.,;)]`;
 const credentialValue = new RegExp(`(${credentialPattern}${beforeValue})(${valuePattern})`, "gi");
 const labelledValue = new RegExp(`(${credentialPattern}${colon})(${valuePattern})`, "gi");
-const labelBeforeWord = new RegExp(String.raw`${credentialPattern}[*_ |"“\x60–—-]+[a-z\d]`, "i");
-/** A label without a colon, and the rest of its line. Any of those words may be the value. */
-const wordsAfterLabel = new RegExp(String.raw`(${credentialPattern}[*_]* +)[^\s(:=|](?:.*\S)?`, "i");
+const labelBeforeWord = new RegExp(String.raw`${credentialPattern}[*_ |"“'‘\x60–—-]+[a-z\d]`, "i");
+/** A label without a colon, and the rest of its line or cell, except for a last label whose value may be below. */
+const wordsAfterLabel = new RegExp(
+  String.raw`(${credentialPattern}[*_]* +)[^\s(:=|][^|\r\n]*?(?=(?: ${credentialPattern}[*_]*:[*_]*)? *(?:\||$))`,
+  "gim",
+);
 /** A credential that can only be a call's, with its value. */
 const callCredential = new RegExp(
   [
@@ -48,9 +51,8 @@ const callCredential = new RegExp(
 /** Words that show a password or PIN to be a call's. */
 const callWords =
   /\b(?:zoom|teams|webex|jitsi|dial[ -]in|call (?:link|password|pin)|passcode|kenncode|(?:meeting|webinar)[ -]?(?:id|password|pin)|access code)\b/i;
-const leadingLabel = String.raw`^[\s>*_|-]*(?:\d+[.)] [*_]*)?${credentialPattern}`;
-const leadingValue = new RegExp(String.raw`${leadingLabel}(?:${beforeValue}| is )`, "i");
-const leadingCredential = new RegExp(leadingLabel, "i");
+const leadingValue = new RegExp(String.raw`^[\s>*_|-]*${credentialPattern}(?:${beforeValue}| is )`, "i");
+const leadingCredential = new RegExp(String.raw`^[\s>*_|-]*${credentialPattern}`, "i");
 
 /** The parts of a season that say where it meets. */
 export interface Schedule {
@@ -203,15 +205,8 @@ interface Calls {
   readonly isIn: (text: string) => boolean;
 }
 
-/**
- * Withholds the words after a label, in each line or cell that gives a call's details. This is a guess, so it is applied
- * to the website, and never to the season's own files.
- */
-const withoutWordsAfterLabels = (text: string): string =>
-  text.replace(/[^|\r\n]+/g, (part) => {
-    const from = callCredential.test(part) || continuesCall(part) ? 0 : part.indexOf(withheldText);
-    return from < 0 ? part : part.slice(0, from) + redactCredentials(part.slice(from), wordsAfterLabel);
-  });
+/** Any of those words may be the value. This is a guess, so it is never applied to the season's own files. */
+const withoutWordsAfterLabels = (text: string): string => redactCredentials(text, wordsAfterLabel);
 
 const redactDetails = (text: string, { links, codes }: Calls): string =>
   withoutWordsAfterLabels(redactCalls(text, links)).replace(codes, "(not published)");
@@ -227,7 +222,7 @@ function withoutCallPassages(markdown: string, calls: Calls): string {
   const fenced = fencedLines(readIntendedBlocks(markdown));
   const rest = markdown.replace(passage, (text, offset: number) => {
     if (!/\w/.test(text)) return text;
-    const isAboutCall = calls.isIn(text) || (followsCall && continuesCall(text));
+    const isAboutCall = calls.isIn(text) || (followsCall && continuesCall(text.replace(/^\s*\d+[.)] /, "")));
     followsCall = isAboutCall || text.includes(withheldText);
     if (!isAboutCall) return text;
     // A link's definition is removed below, with the links that use it.
@@ -241,7 +236,7 @@ function withoutCallPassages(markdown: string, calls: Calls): string {
 }
 
 /** `moved` are further URLs that are known to be calls. */
-export function callFilter(season: Schedule, moved: readonly string[] = []): CallFilter {
+export function callFilter(season: Schedule, moved: readonly string[] = [], { guesses = true } = {}): CallFilter {
   const marker = callMarkerPattern(season, moved);
   const links = callLinkPattern(season, moved);
   const namesCall = (text: string): boolean => marker.test(decoded(text)) || callCredential.test(text);
@@ -257,7 +252,11 @@ export function callFilter(season: Schedule, moved: readonly string[] = []): Cal
   const callsWith = (patterns: readonly string[]): Calls => {
     const anyCode = [...new Set(patterns)].join("|") || "(?!)";
     const codes = new RegExp(String.raw`(?<![a-z\d]|\d\.)(?:${anyCode})(?![a-z\d])`, "gi");
-    return { links, codes, isIn: (text) => namesCall(text) || mayHaveLeftPassword(text) || text.search(codes) >= 0 };
+    return {
+      links,
+      codes,
+      isIn: (text) => namesCall(text) || (guesses && mayHaveLeftPassword(text)) || text.search(codes) >= 0,
+    };
   };
   const hasCall = own.length + places.length > 0;
   const redactField = (value: string, key: string, calls: Calls): string | undefined => {
@@ -284,9 +283,9 @@ export function callFilter(season: Schedule, moved: readonly string[] = []): Cal
   };
 }
 
-/** Returns the season without its calls. A season that has none is returned as it is. */
-export const withoutCallLinks = <T extends Schedule>(season: T, moved: readonly string[] = []): T =>
-  callFilter(season, moved).withoutCalls(season);
+/** Whether a season still has a call in it, as opposed to words that once stood beside one. */
+export const hasCalls = (season: Schedule, moved: readonly string[]): boolean =>
+  callFilter(season, moved, { guesses: false }).withoutCalls(season) !== season;
 
 /** Cuts a `where` field at its first private detail, since whatever follows may belong to that detail. */
 export function publicPart(location: string): string {

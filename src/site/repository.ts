@@ -22,13 +22,13 @@ import {
   callLinkPattern,
   callLinksFile,
   callUrlsOf,
+  hasCalls,
   movedCallLabel,
   publicPart,
   redactCallParagraphs,
   redactCalls,
   redactLocations,
   type Schedule,
-  withoutCallLinks,
 } from "./call-links";
 import { numberedSessions } from "./disclosure";
 import { isInsideFolder, listFolder, readText, replaceFile } from "./files";
@@ -220,7 +220,7 @@ async function findCalls(
   );
   const written = { ...schedule, pages, sheet, corrections, inner };
   const moved = await readMovedCalls(folder);
-  if (mayPublish(season, "call-links") || withoutCallLinks(written, moved) === written) return { files: [], urls: [] };
+  if (mayPublish(season, "call-links") || !hasCalls(written, moved)) return { files: [], urls: [] };
   // A removed row's place may be a conference's page, so it does not make other links calls.
   const calls = callLinkPattern(season, moved);
   const found: FileWithCall[] = [];

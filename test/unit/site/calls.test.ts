@@ -77,19 +77,23 @@ it.each([
   ["## Join CALL, the passcode for it is now lamp", "## Join CALL, the passcode …"],
   ["| Monday | CALL, password lamp | Boats |", "| Monday | CALL, password … | Boats |"],
   ["| Monday | CALL | password - lamp |", "| Monday | CALL | password … |"],
-  ["| The password thicket | CALL | [PIN entry](a.pdf) |", "| The password thicket | CALL | [PIN entry](a.pdf) |"],
+  ["| Monday | CALL | Zoom passcode lamp |", "| Monday | CALL | Zoom passcode … |"],
+  ["## Passcode lamp for CALL", "## Passcode …"],
+  ["- ```\n  CALL\n  The password is lamp\n  ```", "- ```\n  CALL\n  The password …\n  ```"],
+  ["## Join CALL, meeting ID and passcode:\n\nlamp", "## Join CALL, meeting ID … passcode:\n\n…"],
   ["CALL\n\n| PIN lamp |", "CALL\n\n| PIN … |"],
   ["```\nopen CALL\npasscode lamp\n```", "```\nopen CALL\npasscode …\n```"],
   ["[Note]: join CALL, password lamp", "[Note]: join CALL, password …"],
   ['Boats.\n\n[c]: CALL "Zoom passcode is lamp"', "Boats.\n\n"],
 ])("a passage that is not withheld whole loses a passcode that has no colon: %j", (text, published) =>
   expect(publishedBody(text.replace("CALL", link))).toBe(
-    published.replace("CALL", withheld).replace("…", "(not published)"),
+    published.replace("CALL", withheld).replaceAll("…", "(not published)"),
   ),
 );
 
 it.each([
   "Join CALL (password lamp).",
+  "Join CALL, password 'lamp'",
   "Join CALL. The Zoom password is now lamp.",
   "Join CALL. The password is lamp.",
   "CALL\n\nPassword lamp",
@@ -210,6 +214,7 @@ describe("in a file for a public repository", () => {
     "Some teams say that the password is dead.",
     "The iPhone passcode is entangled with the device key.",
     "Join LINK, no passcode needed.",
+    "1. Password hashing\n2. Why PIN 1234 is so common",
     "Join LINK. The passcode is in the calendar invite.",
     "- Join LINK\n- Password hashing\n- PIN entry",
     "2099-01-08,The Password Thicket,Ada,LINK",

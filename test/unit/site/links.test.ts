@@ -5,13 +5,15 @@ import { renderHtmlExport } from "../../../src/reading/export/export-html";
 import { formatPlainCitation } from "../../../src/reading/model/citation";
 import { publicSeason, publicSession } from "../../../src/reading/publishing/privacy";
 import type { Reading } from "../../../src/reading/model/session";
-import { withoutCallLinks } from "../../../src/site/call-links";
+import { callFilter, type Schedule } from "../../../src/site/call-links";
 import { questionLink } from "../../../src/wire/question-url";
 import { readLink, writeRunLink } from "../../../src/wire/link-text";
 import { parseWebLink, withAnchor } from "../../../src/wire/site-links";
 import { known } from "../reading/session/known-labs";
 import { parse, sessionText } from "../reading/session/session-text";
 import { summer } from "../reading/session/shipped-sessions";
+
+const withoutCallLinks = <T extends Schedule>(season: T): T => callFilter(season).withoutCalls(season);
 
 const season = { ...summer.season, body: "", sessions: [] };
 

@@ -160,6 +160,13 @@ it.each(["https://zoom.us/j/1?pwd=SECRET", "https://calls.example/SECRET", "pass
   },
 );
 
+it("has no warning once the only call has moved, whatever words stood beside it", async () => {
+  const { write, fix, warnings } = repository({ "sessions/spring/rules.md": `Join ${call}, no passcode needed.` });
+  await fix();
+  write("sessions/spring/phones.md", "Red teams find that PIN 1234 opens one phone in ten.");
+  expect(await warnings()).toBe("");
+});
+
 it("leaves a paper's link that starts like the place of a removed row", async () => {
   const link = "https://conference.example/2099/papers/lamps";
   const row = "2099-01-08,https://conference.example/2099,Old Logs";

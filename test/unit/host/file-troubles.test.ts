@@ -89,6 +89,7 @@ describe("a report", () => {
   it.each<[string, Record<string, string>]>([
     ["a missing file", anchorsAlone(personal)],
     ["a Git conflict", { [`${personal}.md`]: whole + conflict }],
+    ["a Git conflict beside a sound file", { ...pair(group, [third]), [`${personal}.md`]: whole + conflict }],
     ["a note in another file", { ...cut, "/reader/Essay.md": "## Note ^n-second\n\nSecond\n" }],
     ["a copy that has an absent note", { ...cut, [`${personal}${copyMark}.md`]: whole }],
   ])("of %s is one message, and changes nothing if it is dismissed", async (_, texts) => {

@@ -345,6 +345,14 @@ describe("a name that is in use in the new folder", () => {
     expect(world.messages.at(-1)).toBe(stayed("Harbour Lamps.md: The new folder has another PDF of this name."));
   });
 
+  it("by another PDF does not hold up a session that has the same id", async () => {
+    const listWith = (title: string) => listOf({ fingerprints: { s1: `1-${title}` }, details: { s1: { title } } });
+    const files = { [`${home}/${list}`]: listWith("Oil"), [`${vault}/${list}`]: listWith("Wicks") };
+    const reader = await withNoteOnBoats("OLD", files);
+    await choose(reader);
+    expect(reader.filesIn(vault)).toEqual([list, ...boatsPair]);
+  });
+
   it("by another PDF keeps a removed paper's notes from it", async () => {
     const other = listOf({
       fingerprints: { "harbour-lamps": "1-oil" },
@@ -443,6 +451,12 @@ describe("the lists of papers", () => {
     expect(JSON.parse(reader.textOf(`${vault}/${list}`))).toEqual(
       JSON.parse(listOf({ ...oil, details: { ...oil.details, ...wicks.details } })),
     );
+  });
+
+  it("give it a paper of which only the details are known", async () => {
+    const reader = await openHomes({ [`${home}/${list}`]: listOf({ details: oil.details }) });
+    await choose(reader);
+    expect(JSON.parse(reader.textOf(`${vault}/${list}`))).toMatchObject({ details: oil.details });
   });
 
   it("still agree on a paper whose PDF has been replaced by another version", async () => {
@@ -569,6 +583,43 @@ describe("a single step", () => {
     const pair = pairAt(`${home}/${boatsFile}`);
     disk.readOnly.push(`${home}/${boatsFile}`);
     await expect(moveNoteFiles(services.files, pair, pair, "spring (club)/s2")).rejects.toThrow("NoPermissions");
+    expect(disk.textsUnder(home)).toEqual(before);
+  });
+
+  it("gives both files to another session where they are", async () => {
+    const { disk, services } = await withNoteOnBoats();
+    const before = disk.textsUnder(home);
+    const pair = pairAt(`${home}/${boatsFile}`);
+    await moveNoteFiles(services.files, pair, pair, "spring (club)/s2");
+    expect(disk.textsUnder(home)).toEqual(
+      Object.fromEntries(boatsPair.map((file) => [file, before[file]!.replace("(club)/s1", "(club)/s2")])),
+    );
+  });
+
+  it("gives a file that was written by hand no anchors", async () => {
+    const { disk, services } = await openHomes({ "/a/one.md": "ONE" });
+    await moveNoteFiles(services.files, pairAt("/a/one.md"), pairAt("/a/other.md"), "spring/s1");
+    expect(disk.textsUnder("/a")).toEqual({ "other.md": expect.stringContaining("ONE") });
+  });
+
+  it("touches neither pair if another file has the name", async () => {
+    const { disk, services } = await withNoteOnBoats("OLD", { "/a/other.md": "OTHER", "/a/other.anchors.json": "{}" });
+    const before = [home, "/a"].map((folder) => disk.textsUnder(folder));
+    const move = moveNoteFiles(services.files, pairAt(`${home}/${boatsFile}`), pairAt("/a/other.md"), "spring/s1");
+    await expect(move).rejects.toThrow("“other.md” already exists.");
+    expect([home, "/a"].map((folder) => disk.textsUnder(folder))).toEqual(before);
+  });
+
+  it.each([
+    ["takes away the anchors that it has brought", {}],
+    ["leaves the anchors that were there already", { "/a/other.anchors.json": '{ "version": 1, "notes": {} }' }],
+  ])("%s if their notes cannot follow", async (_, files) => {
+    const { disk, services } = await withNoteOnBoats("OLD", files);
+    const before = disk.textsUnder(home);
+    disk.readOnly.push("/a/other.md");
+    const move = moveNoteFiles(services.files, pairAt(`${home}/${boatsFile}`), pairAt("/a/other.md"), "spring/s1");
+    await expect(move).rejects.toThrow("NoPermissions");
+    expect(disk.paths.filter((path) => path.startsWith("/a/"))).toEqual(Object.keys(files));
     expect(disk.textsUnder(home)).toEqual(before);
   });
 

@@ -269,6 +269,14 @@ describe("the index", () => {
     },
   );
 
+  it.each([stems.group, stems.personal])("finds %s.md when another program creates it", async (stem) => {
+    const { index, disk, settle } = openMemberStore({ [stem.replace(/[^/]+$/, "Essay.md")]: "Mine" });
+    await index.notesOf(entry);
+    for (const [path, text] of Object.entries(filesWith(stem, [first]))) disk.put(path, text);
+    await settle();
+    expect(bodiesOf(await index.notesOf(entry))).toEqual(["First"]);
+  });
+
   it("reports nothing, and keeps its lists, while no notes file changes", async () => {
     const { index, disk, settle, before, onChange } = await startWith(stems.personal);
     disk.put("/reader/spring/Essay.md", "Mine");

@@ -349,6 +349,15 @@ describe("a wiki link", () => {
     expect(await offered("wombat")).toEqual(["[[Wombats]]"]);
   });
 
+  it("is completed to six choices at most, with files before notes", async () => {
+    const notes = [1, 2, 3, 4, 5, 6].map((at) => typed(`Quokka${at}`)).join("");
+    const { offered } = await openTargets({ [`${home}/Quokkas.md`]: "Words", [sessionNotes]: notes });
+    expect(await offered("quokka")).toEqual([
+      "[[Quokkas]]",
+      ...[1, 2, 3, 4, 5].map((at) => expect.stringContaining(`#^n-quokka${at}`)),
+    ]);
+  });
+
   it("is completed to a PDF in the open folder once it has been read, which is tried only once", async () => {
     const { offered, recognised, disk } = await openTargets({
       "/club/gull_counts.pdf": pdfSaying("Counting Gulls on the Pier"),

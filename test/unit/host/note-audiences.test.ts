@@ -276,6 +276,14 @@ describe("changing a note's audience", () => {
     ]);
   });
 
+  it("to personal takes a summary that may continue a private note, although that note's id is a duplicate", async () => {
+    const text = `${copy("One")}${copy("Two #private")}## Later\n\nDoubts\n`;
+    const { session, gathered, edit, where } = await openLibrary({ files: { [groupNotes]: text } });
+    const gist = (await gathered.all(session)).find(({ body }) => body.includes("Doubts"))!;
+    await edit(session, gist.id, personal);
+    expect(where("Doubts")).toEqual([sessionNotes]);
+  });
+
   it("to personal saves the edit to a private summary in its new file", async () => {
     const { session, gathered, edit, shown } = await openLibrary({ files: { [groupNotes]: "Gist #private\n" } });
     await edit(session, (await gathered.all(session))[0]!.id, { body: "Revised", ...personal });

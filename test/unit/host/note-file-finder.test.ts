@@ -314,6 +314,12 @@ describe("the survey of a vault", () => {
     ]);
   });
 
+  it("lists a file that holds a note once, however large the vault", async () => {
+    const essays = Array.from({ length: 40 }, (_, count) => [`Essay ${count}.md`, "Words"]);
+    const { survey } = start({ ...boats, ...Object.fromEntries(essays) });
+    expect((await survey.filesWithNotes(["n-1"])).map(({ file }) => pathOf(file))).toEqual(["1-boats.md"]);
+  });
+
   it("describes every notes file that exists, including those in a season's folder that have only notes", async () => {
     const properties = { title: 'title: "Tides"', citekey: 'citekey: "keeper27"' };
     const cited = { "n-1": { target: { source: "s1" }, cited: { version: "10-a" } } };
@@ -540,6 +546,15 @@ describe("the finder", () => {
     vi.stubEnv("HOME", "/vault").stubEnv("USERPROFILE", "/vault");
     const { found } = start({ "../Documents/Mine.md": markdown(s1), "../pdfs/Mine.md": markdown(s1) });
     expect(await found()).toEqual(["spring/s1: ../pdfs/Mine.md"]);
+  });
+
+  it("finds a file that is saved in a season's folder of a home directory", async () => {
+    vi.stubEnv("HOME", "/vault").stubEnv("USERPROFILE", "/vault");
+    const { cache, write, found } = start({}, ownPdf);
+    await found();
+    write({ "../pdfs/Mine.md": markdown("pdfs/s1") });
+    await cache.update(at("../pdfs/Mine.md"));
+    expect(await found()).toEqual(["pdfs/s1: ../pdfs/Mine.md"]);
   });
 });
 

@@ -2,6 +2,7 @@
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { noteHandlers } from "../../../src/host/notes/note-handlers";
 import { registerSavedNotice } from "../../../src/host/notes/saved-notice";
+import type { NoteChange } from "../../../src/reading/notes/note-change";
 import type { NewNote } from "../../../src/reading/notes/notes";
 import { EventEmitter, Uri } from "../../stand-in/basics";
 import { MemoryDisk } from "../../stand-in/memory-disk";
@@ -22,17 +23,20 @@ describe("a page", () => {
     });
     const file = Uri.file("/reader/spring/9-test.md");
     const notes = {
+      change: async (_: unknown, change: NoteChange) => (change.kind === "add" ? change.note : undefined),
       addAll: async (_: unknown, all: readonly NewNote[]) => imported.push(...all),
       newPictures: async () => ({ folder: Uri.file("/reader/pictures"), file }),
       locate: async () => ({ uri: file, line: 6 }),
     };
     const dependencies = {
       textOf: () => ({ notes, draftScope: "" }),
-      drafts: { keep: async () => {} },
+      drafts: { keep: async () => {}, settle: async () => {} },
+      deliveries: { invalidate: () => {} },
       openLab: async (target: unknown) => done.push(target),
       panelHistory: { recordActivity: () => {} },
     };
-    return { handlers: noteHandlers(dependencies as never, () => entry, { active } as never), imported, done };
+    const page = { ...entry, renderNote: ({ body }: { body: string }) => `<p>${body}</p>` };
+    return { handlers: noteHandlers(dependencies as never, () => page, { active } as never), imported, done };
   }
 
   it.each([
@@ -43,6 +47,16 @@ describe("a page", () => {
     const { handlers, done } = start(tab);
     await handlers.keepDraft({ id: "draft" } as never);
     expect(done).toEqual(commands);
+  });
+
+  it.each([
+    [
+      { kind: "add", note: { body: "Mine" } },
+      { body: "Mine", html: "<p>Mine</p>" },
+    ],
+    [{ kind: "delete", id: "n-1" }, undefined],
+  ])("gets the note back after %j, ready to be shown", async (change, note) => {
+    expect(await start().handlers.changeNote({ change, records: [] } as never)).toEqual({ note });
   });
 
   it("imports a task as open unless it says otherwise", async () => {

@@ -110,6 +110,22 @@ it.each([
   expect(file?.path).toBe(isFound ? "/reader/Old/Sketches/boat.svg" : undefined);
 });
 
+it.each([
+  ["boat.svg", ".obsidian", "/reader/boat.svg"],
+  ["/boat.svg", ".obsidian", "/reader/boat.svg"],
+  ["./boat.svg", ".obsidian", undefined],
+  ["/oar.svg", ".obsidian", undefined],
+  ["boat.svg", ".other", undefined],
+])("the path %s, from a personal folder beside %s, leads to %s", async (path, settings, expected) => {
+  openMemberStore({
+    [`/reader/${settings}/app.json`]: "{}",
+    "/reader/boat.svg": "SKETCH",
+    "/reader/Notes/spring/oar.svg": "SKETCH",
+  });
+  const file = await resolvePath(path, uri("/reader/Notes/spring/9-test.md"), uri("/reader/Notes"));
+  expect(file?.path).toBe(expected);
+});
+
 describe("when a shared note is deleted, its picture", () => {
   const group = filesAt(stems.group);
   const deletion = { kind: "delete", id: "n-1" } as const;

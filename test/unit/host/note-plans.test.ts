@@ -122,6 +122,19 @@ describe("whatever the note", () => {
   );
 });
 
+it.each<[string, Partial<Note>]>([
+  ["a passage", { target: { session: "", quote: { exact: "Oars", prefix: "#private ", suffix: "", start: 0 } } }],
+  [
+    "a citation",
+    {
+      citation: { reading: "one", page: "1", quotation: "Oars", around: { prefix: "", suffix: " #private", start: 0 } },
+    },
+  ],
+])("a note with the tag in the text around %s is kept from the group", (_, fields) => {
+  const note = noteOf("Plain", fields);
+  expect(divideNotes([note], session)).toEqual({ personal: [note], shared: [] });
+});
+
 it.each<[Access, boolean]>([
   ["personal", true],
   ["formerly personal", false],

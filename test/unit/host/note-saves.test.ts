@@ -2,6 +2,7 @@
 import { describe, expect, it, vi } from "vitest";
 import type { NoteStore } from "../../../src/host/notes/note-store";
 import { FileMovedError } from "../../../src/host/notes/pair-writer";
+import { summaryStep } from "../../../src/reading/model/note";
 import { anchoredNoteIds, parseAnchorsFile } from "../../../src/reading/notes/anchors-file";
 import type { NoteChange, NoteFields } from "../../../src/reading/notes/note-change";
 import type { NewNote } from "../../../src/reading/notes/notes";
@@ -58,6 +59,59 @@ describe("no file changes", () => {
     const change = edit({ body: "Mine #private", target: targets["public words"] }, "n-bo");
     await expect(store.change(entry, filesAt(stems.bo), change)).rejects.toThrow("cannot go in the group's folder");
     expect(disk.requests.filter((request) => request.startsWith("write"))).toEqual([]);
+  });
+});
+
+describe.each([
+  ["a Git conflict", "md", "\n<<<<<<< ours\nOurs\n=======\nTheirs\n>>>>>>> theirs\n", "Unresolved Git conflict"],
+  ["damaged anchors", "anchors.json", "torn", "Could not read the anchors file"],
+])("a file with %s is left as it is, and the reader is told why", (_, ending, damage, reason) => {
+  it.each<[string, (store: NoteStore) => Promise<unknown>]>([
+    ["an addition", (store) => store.change(entry, personal, add(second))],
+    ["an import", (store) => store.addTo(entry, personal, [second])],
+    ["a summary", (store) => store.change(entry, personal, add({ ...second, answers: summaryStep }))],
+    ["an edit", (store) => store.change(entry, personal, edit({ body: "Edited" }))],
+    ["a deletion", (store) => store.change(entry, personal, remove("n-1"))],
+  ])("after %s", async (_change, save) => {
+    const files = filesWith(stems.personal, [first]);
+    files[`${stems.personal}.${ending}`] += damage;
+    const { store, disk } = openMemberStore(files);
+    const before = disk.textsUnder("");
+    await expect(save(store)).rejects.toThrow(new RegExp(`^${reason}`));
+    expect(disk.textsUnder("")).toEqual(before);
+  });
+});
+
+describe("a deletion", () => {
+  const [markdown, anchors] = [`${stems.personal}.md`, `${stems.personal}.anchors.json`];
+  const typed = "## Note ^n-1\n\nFirst\n\n## My *own* label ^n-2\n\nSecond\n";
+
+  it("is undone to the letter", async () => {
+    const { store, read, notesAt } = openMemberStore({ [markdown]: typed });
+    const [, deleted] = await notesAt(stems.personal);
+    await store.change(entry, personal, remove("n-2"));
+    await store.change(entry, personal, add(deleted!));
+    expect(read(markdown)).toContain(typed);
+  });
+
+  it.each([
+    ["missing", {}],
+    ["damaged", { [anchors]: "{ torn" }],
+  ])("of a note that has already gone leaves %s anchors as they are", async (_, files) => {
+    const { store, disk } = openMemberStore({ [markdown]: typed }, files);
+    const before = disk.textsUnder("");
+    await store.change(entry, personal, remove("n-gone"));
+    expect(disk.textsUnder("")).toEqual(before);
+  });
+
+  it("records a tag that was typed into another note, which stays private if its line is then lost", async () => {
+    const files = filesWith(stems.personal, [first, second]);
+    const tagged = files[markdown]!.replace("First", "First #private");
+    const { store, disk, cache, read, notesAt } = openMemberStore(files, { [markdown]: tagged });
+    await store.change(entry, personal, remove("n-2"));
+    disk.put(markdown, read(markdown).replace(" #private", ""));
+    await cache.revalidate();
+    expect(await notesAt(stems.personal)).toMatchObject([{ body: "First\n\n#private" }]);
   });
 });
 
@@ -264,6 +318,31 @@ describe("a save", () => {
     };
     await expect(store.change(entry, personal, add(second))).rejects.toThrow("Could not save the note");
     expect(read(anchors)).toContain("theirs");
+  });
+
+  it("keeps the new note's anchor if its Markdown has arrived, although the write reports a failure", async () => {
+    const { store, disk, read } = openMemberStore(filesWith(stems.personal, [first]));
+    disk.beforeRequest = (request) => {
+      if (request !== `write ${markdown}`) return;
+      disk.put(markdown, filesWith(stems.personal, [first, second])[markdown]!);
+      throw new Error("EIO: i/o error");
+    };
+    await expect(store.change(entry, personal, add(second))).rejects.toThrow("Could not save the note");
+    expect(anchoredIn(read(anchors))).toEqual(["n-1", "n-2"]);
+  });
+
+  it("returns the note that it has edited", async () => {
+    const { store } = openMemberStore(filesWith(stems.personal, [first, second]));
+    const saved = await store.change(entry, personal, edit({ body: "Edited" }, "n-2"));
+    expect(saved).toMatchObject({ id: "n-2", body: "Edited" });
+  });
+
+  it("counts as under way for as long as it writes", async () => {
+    const { store, disk } = openMemberStore();
+    const states = [store.isSaving];
+    disk.beforeRequest = (request) => void (request === `write ${markdown}` && states.push(store.isSaving));
+    await store.change(entry, personal, add(first));
+    expect([...states, store.isSaving]).toEqual([false, true, false]);
   });
 
   it("shortens a passage without taking the rest for typed text, while another window writes anchors", async () => {

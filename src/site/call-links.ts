@@ -34,10 +34,12 @@ const beforeValue = String.raw`(?:${colon}|[*_]*[ \t]*(?:\||\bis\b)?[ \t]*(?=[*_
 const valuePattern = String.raw`\(not published\)|\d[\d -]*\d\b|[^\s|]*[^\s|.,;)]`;
 const credentialValue = new RegExp(`(${credentialPattern}${beforeValue})(${valuePattern})`, "gi");
 const labelledValue = new RegExp(`(${credentialPattern}${colon})(${valuePattern})`, "gi");
-const labelBeforeWord = new RegExp(String.raw`${credentialPattern}[*_ |"“'‘\x60–—-]+[a-z\d]`, "i");
+/** A label that ends its paragraph, so that its value is in the next. */
+const lastLabel = new RegExp(`${credentialPattern}${colon}$`, "i");
+const labelBeforeValue = new RegExp(String.raw`${credentialPattern}(?:[\s*_:|"“'‘\x60–—-]+[a-z\d]|${colon}$)`, "i");
 /** A label without a colon, and the rest of its line or cell, except for a last label whose value may be below. */
 const wordsAfterLabel = new RegExp(
-  String.raw`(${credentialPattern}[*_]* +)[^\s(:=|][^|\r\n]*?(?=(?: ${credentialPattern}[*_]*:[*_]*)? *(?:\||$))`,
+  String.raw`(${credentialPattern}[*_]* +(?:\| *)?)[^\s(:=|][^|\r\n]*?(?=(?: ${credentialPattern}[*_]*:[*_]*)? *(?:\||$))`,
   "gim",
 );
 /** A credential that can only be a call's, with its value. */
@@ -212,17 +214,20 @@ const redactDetails = (text: string, { links, codes }: Calls): string =>
   withoutWordsAfterLabels(redactCalls(text, links)).replace(codes, "(not published)");
 
 /** Whether a password may have stayed behind when a call's link was moved out of the season's files. */
-const mayHaveLeftPassword = (text: string): boolean => text.includes(withheldText) && labelBeforeWord.test(text);
+const mayHaveLeftPassword = (text: string): boolean => text.includes(withheldText) && labelBeforeValue.test(text);
 
 /** Withholds each passage about a call whole, since any of its words may be a passcode. */
 function withoutCallPassages(markdown: string, calls: Calls): string {
   const redact = (text: string): string => redactDetails(text, calls);
   let followsCall = false;
+  let lacksValue = false;
   let position = { offset: 0, line: 0 };
   const fenced = fencedLines(readIntendedBlocks(markdown));
   const rest = markdown.replace(passage, (text, offset: number) => {
     if (!/\w/.test(text)) return text;
-    const isAboutCall = calls.isIn(text) || (followsCall && continuesCall(text.replace(/^\s*\d+[.)] /, "")));
+    const isValue: boolean = lacksValue && !isStructure(text);
+    const isAboutCall = isValue || calls.isIn(text) || (followsCall && continuesCall(text.replace(/^\s*\d+[.)] /, "")));
+    lacksValue = isAboutCall && lastLabel.test(text);
     followsCall = isAboutCall || text.includes(withheldText);
     if (!isAboutCall) return text;
     // A link's definition is removed below, with the links that use it.

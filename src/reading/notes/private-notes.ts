@@ -8,6 +8,7 @@ import {
   isDashedHeading,
   isOnlyTags,
   isTagComment,
+  isTagLine,
   opensWithTags,
 } from "../publishing/block-roles";
 import { findComments, mayHaveComment } from "../publishing/comments";
@@ -76,9 +77,6 @@ function withTagAbove(part: Part, above: Part | undefined): Part {
   const last = lines.findLast((line) => !isBlank(line)) ?? "";
   return isTagComment(last) || isTagLine(lines.at(-2) ?? "") ? { ...part, raw: `${last}\n${part.raw}` } : part;
 }
-
-/** Such a line tags a heading directly below it. */
-const isTagLine = (line: string): boolean => isOnlyTags(line) && !hasRangeMark(line);
 
 /** Whether a part may close a comment that an earlier one has opened with this mark. */
 function hasSpareClosing(part: Part, opening: string): boolean {

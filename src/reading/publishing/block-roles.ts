@@ -53,6 +53,9 @@ export const isOnlyTags = (text: string): boolean =>
     ),
   );
 
+/** Such a line tags a heading directly below it. */
+export const isTagLine = (line: string): boolean => isOnlyTags(line) && !hasRangeMark(line);
+
 /** Whether a block consists of tags alone, "#private" among them. Such a block is about its surroundings. */
 export const isLoneTag = (block: Block | undefined, lines: readonly string[]): boolean =>
   (block?.kind === "paragraph" || block?.kind === "comment") && isOnlyTags(textOf(block, lines));

@@ -12,6 +12,7 @@ import {
   isInvisible,
   isLoneTag,
   isOnlyTags,
+  isTagLine,
   isPicture,
   isPoint,
   opensPointMinutes,
@@ -59,10 +60,11 @@ export function titledRanges(position: Position, text: MarkedText): readonly Lin
   const above = blocks.findLastIndex((each, index) => index < at && !isInvisible(each, lines));
   const below = blocks.findIndex((each, index) => index > at && !isInvisible(each, lines));
   const isJoinedBelow = blocks[below]?.start === block.end || blocks[above]?.kind === "rule";
-  const tagged = [
-    ...(opensWithTags(block, lines) ? [above] : []),
-    ...(endsWithTagComment(block, lines) || (isLoneTag(block, lines) && isJoinedBelow) ? [below] : []),
-  ];
+  const isTaggedBelow =
+    endsWithTagComment(block, lines) ||
+    (isLoneTag(block, lines) && isJoinedBelow) ||
+    (blocks[below]?.start === block.end && block.kind !== "heading" && isTagLine(lines[block.end - 1] ?? ""));
+  const tagged = [...(opensWithTags(block, lines) ? [above] : []), ...(isTaggedBelow ? [below] : [])];
   const titles = (block.kind === "container" ? [] : allBlocks([block])).filter((each) => holdsMark(each, text));
   return [
     ...titles.flatMap((title) => {

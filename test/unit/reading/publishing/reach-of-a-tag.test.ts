@@ -293,3 +293,8 @@ describe("a whole file", () => {
     expect(withoutTaggedSeasonText(lines("---|id: a|---|b"))).toBe(lines("---|id: a|---|b"));
   });
 });
+
+it.each(["y|#private|## x||z||## a||b", "- y|#private|## x||z||## a||b", "y|#private||## a||b"])(
+  "a line of tags below other text belongs to a heading only if it touches it: %j",
+  (source) => expectOnlyPublicWords(`# a||b||## b||${source}`),
+);

@@ -7,6 +7,7 @@ import {
   callUrlsOf,
   parseMovedCalls,
   publicPart,
+  hasCalls,
   redactCallParagraphs,
   redactLocations,
 } from "../../../src/site/call-links";
@@ -101,6 +102,8 @@ it.each([
   "Join CALL, password:\n\nlamp",
   "## Join CALL, meeting ID and passcode:\n\nlamp",
   "CALL\n\n1. Passcode lamp",
+  "9. CALL\n 10. Passcode lamp",
+  "> | Zoom | CALL |\n> | Passcode | oil | lamp |",
   "- Join CALL\n- **Password** lamp",
   "| Zoom | CALL |\n| Passcode | lamp |",
   "## Join CALL with password lamp",
@@ -108,6 +111,17 @@ it.each([
   const written = text.replace("CALL", link);
   const stored = redactCallParagraphs(written, callLinkPattern({ sessions: [] }, []));
   expect(publishedBody(written) + publishedBody(stored)).not.toContain("lamp");
+});
+
+it("a label that does not follow a call keeps its words", () =>
+  expect(publishedBody(`${link}\n\nBoats.\n\nPassword hashing`)).toBe(`${withheld}\n\nBoats.\n\nPassword hashing`));
+
+it.each([
+  [`Join ${link}, no passcode needed.`, true],
+  [`Join ${withheld}, no passcode needed.`, false],
+])("whether a season that says %j has a call: %s", (body, hasCall) => {
+  const season = { sessions: [], body };
+  expect(hasCalls(season, [])).toBe(hasCall);
 });
 
 it("the password below a link's definition is withheld too", () =>

@@ -294,7 +294,12 @@ describe("a whole file", () => {
   });
 });
 
-it.each(["y|#private|## x||z||## a||b", "- y|#private|## x||z||## a||b", "y|#private||## a||b"])(
-  "a line of tags below other text belongs to a heading only if it touches it: %j",
-  (source) => expectOnlyPublicWords(`# a||b||## b||${source}`),
+it.each([
+  "y|#private|## x||z||## a||b",
+  "- y|#private|## x||z||## a||b",
+  "y|#private||## a||b",
+  "y||#private|#x|## x||z",
+  "## #private|## a||b",
+])("a line of tags below other text belongs to a heading only if it touches it: %j", (source) =>
+  expectOnlyPublicWords(`# a||b||## b||${source}`),
 );

@@ -21,8 +21,9 @@ const PRIVACY =
 
 /** So do the tests that guard what a reader stores, if `npm run mutation` has shown that they repay their cost. */
 const STORED_WORK = [
-  /\/host\/(?:file-repairs|finding-notes|move-home|note-files|note-store|two-files)\.test\./,
-  /\/host\/(?:fingerprints|my-papers|paper-details|paper-files|paper-links|progress-file)\.test\./,
+  /\/host\/(?:conflict-copies|file-repairs|file-troubles|hand-over-notes|home-folder|indexed-notes|library-notes)\.test\./,
+  /\/host\/(?:note-(?:audiences|file-finder|moves|saves|sources|writer)|shared-questions|shown-notes)\.test\./,
+  /\/host\/(?:my-papers|paper-(?:files|indexes|progress)|progress-(?:by-pdf|sync))\.test\./,
   /\/webview\/(?:notes\/|reader\/note-|planner\/controls)/,
 ];
 

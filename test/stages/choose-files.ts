@@ -21,9 +21,9 @@ const PRIVACY =
 
 /** So do the tests that guard what a reader stores, if `npm run mutation` has shown that they repay their cost. */
 const STORED_WORK = [
-  /\/host\/(?:conflict-copies|file-repairs|file-troubles|hand-over-notes|home-folder|indexed-notes|library-notes)\.test\./,
-  /\/host\/(?:note-(?:audiences|file-finder|moves|saves|sources|writer)|shared-questions|shown-notes)\.test\./,
-  /\/host\/(?:my-papers|paper-(?:files|indexes|progress)|progress-(?:by-pdf|sync))\.test\./,
+  /\/host\/(?:conflict-copies|file-(?:repairs|troubles)|home-folder|(?:hand-over|indexed|library|shown)-notes)\.test\./,
+  /\/host\/(?:links|note-(?:audiences|file-finder|moves|saves|sources|writer)|shared-questions)\.test\./,
+  /\/host\/(?:my-papers|paper-(?:files|indexes|progress)|progress-(?:by-pdf|sync)|same-paper)\.test\./,
   /\/webview\/(?:notes\/|reader\/note-|planner\/controls)/,
 ];
 

@@ -11,7 +11,7 @@ import {
 
 const idOf = (number: number | string): string => `n-aaaaaaaaa${number}`;
 
-/** "|" stands for a blank line, "@1" for the first line of a note, and "~" for the attribution that ends a quotation. */
+/** "|" stands for a blank line, "@1" for a note's label, and "~" for the attribution that ends a quotation. */
 const markdownOf = (text: string): string =>
   `${text}\n`
     .replaceAll("|", "\n\n")

@@ -88,7 +88,7 @@ function hasSpareClosing(part: Part, opening: string): boolean {
 /** Returns a note's text in a form in which its label is no section's heading, and its indentation makes no code. */
 function standingAlone(raw: string, title: string): string {
   const text = `${title.replace(/^#+/, "")}\n${raw.slice(title.length)}`;
-  return withoutSharedIndent(splitIntoLines(text)).join("\n");
+  return withoutSharedIndent(splitIntoLines(text)).join("\n").trimStart();
 }
 
 function scopeAfter(part: Part, before: Scope, isClosedBelow: (opening: string) => boolean): Scope {

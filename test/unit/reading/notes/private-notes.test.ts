@@ -69,6 +69,12 @@ it.each([
   ["@1|a|<!-- private -->|b|<!-- /private -->|@2|c", [undefined, undefined]],
   ["# T|<!-- @1|a -->|@2|b", ["comment", undefined]],
   ["@1|a|%% @2|b|@3|c %%|@4|d", [undefined, "comment", "comment", undefined]],
+  ...["\t<!-- - [ ] @1|a|@2|b|@3|c -->", "    <!-- - [ ] @1|a|@2|b|@3|c -->", "\t- %% @1|a|@2|b|@3|c %%"].map(
+    (text): [string, (string | undefined)[]] => [
+      `# T|sum|- it\n${text}|@4|d`,
+      ["comment", "comment", "comment", undefined],
+    ],
+  ),
   ["# T|**Note** %% ^n-1|a|@2|b", ["comment", undefined]],
   ["# T|**Note** %% x %% ^n-1|%% a\nb %% c", [undefined]],
   ["# T|@1\n%% a\nb %% c", [undefined]],

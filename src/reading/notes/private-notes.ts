@@ -100,13 +100,16 @@ function scopeAfter(part: Part, before: Scope, isClosedBelow: (opening: string) 
   const blocks = readIntendedBlocks(text);
   const comments = findComments(text);
   const unclosed = comments.find(({ isClosed }) => !isClosed);
+  // A heading in a list item or a callout ends no section outside it.
+  const isNested = part.kind === "note" && part.nesting !== undefined;
   let { section } = before;
   for (const [at, block] of blocks.entries()) {
     if (block.kind !== "heading") continue;
     const offset = lines.slice(0, block.start).join("\n").length;
     const isCommented = comments.some(({ from, to }) => from < offset && offset < to);
     const isDashed = isDashedHeading(block);
-    if (section && block.level <= section.level && !isCommented && (section.isDashed || !isDashed)) section = undefined;
+    const mayEnd = !isNested && !isCommented && (section?.isDashed === true || !isDashed);
+    if (section && block.level <= section.level && mayEnd) section = undefined;
     const last = opensWithTags(blocks[at + 1], lines) ? blocks[at + 1] : block;
     const above = blocks[at - 1];
     const isTaggedAbove = endsWithTagComment(above, lines) || isTagLine(lines[block.start - 1] ?? "");

@@ -174,3 +174,16 @@ it.each([
   const { markdown = "", anchors = "" } = result.kind === "changed" ? result.texts : {};
   expect(readNotes(markdown, anchors, asking).notes.map(privacyOf)).toEqual([cause]);
 });
+
+it.each([
+  ["- it|  @1|  a", "### Details"],
+  ["- it|\t@1|\ta", "### Details"],
+  ["- it|  @1|  a", "Details\n==="],
+  ["- it|\t@3|\tc|\t@1|\ta", "### Details"],
+])("in the list item %j, a note's heading %j ends no private section", (item, heading) => {
+  const markdown = file(`# T|sum|### Mine #private|${item}|@2|b`);
+  const edit = { id: "n-aaaaaaaaa1", body: `a\n\n${heading}\n\nmore`, at: "" };
+  const result = editNote({ markdown, anchors: "" }, session, edit);
+  const notes = result.kind === "changed" ? readNotes(result.texts.markdown, result.texts.anchors, session).notes : [];
+  expect(notes.map(privacyOf).at(-1)).toBe("section");
+});

@@ -10,6 +10,7 @@ import {
   type NoteTarget,
   parseHighlightColour,
 } from "../model/note";
+import { findComments } from "../publishing/comments";
 
 const kindLabels: Readonly<Record<NoteKind, string>> = {
   note: "Note",
@@ -63,6 +64,12 @@ interface NoteHeading {
 /** Removes from a paper's words whatever a notes file would take for markup, a tag or a comment. */
 export const withoutMarkup = (text: string): string =>
   collapseWhitespace(text.replaceAll(/[“”[\]^#|*`$<\\]/g, "").replaceAll(/%{2,}/g, "%"));
+
+/** Defuses the marks that a title leaves open. A whole comment stays, so that its words remain hidden. */
+export function withoutStrayMarks(text: string): string {
+  const from = findComments(text).find(({ isClosed }) => !isClosed)?.from ?? text.length;
+  return text.slice(0, from) + text.slice(from).replaceAll(/<+(?=!--)|%+(?=%)/g, "");
+}
 
 /** Removes the checkbox, the colour and the page. */
 const bareHeading = (heading: string): string =>
@@ -118,7 +125,7 @@ export function formatNoteHeading(
   label: string | undefined,
 ): string {
   const to = point === undefined ? section?.replace(/^section-/, "#") : `point:${point}`;
-  const on = label === undefined || to === undefined ? point : `[${shortenLinkText(label)}](${to})`;
+  const on = label === undefined || to === undefined ? point : withoutStrayMarks(`[${shortenLinkText(label)}](${to})`);
   return `${checkboxFor(kind, done)}${kindLabels[kind]}${quote ? " on a passage" : ""}${on === undefined ? "" : quote ? ` in ${on}` : ` on ${on}`}`;
 }
 

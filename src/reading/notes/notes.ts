@@ -55,7 +55,7 @@ import {
   serializeNotesFile,
 } from "./notes-file";
 import { withItemTextAssigned } from "./note-nesting";
-import { parseNoteHeading } from "./notes-heading";
+import { parseNoteHeading, withoutStrayMarks } from "./notes-heading";
 import { recoverCitation, quotesOtherPassage, missingIdProblems, textAfterQuote } from "./notes-repair";
 import { coversIn, marksForTextBelow, notesCutOffFromTag } from "./private-notes";
 import { quotationWords } from "./quotation-text";
@@ -283,7 +283,7 @@ function withSummaryKeptPrivate(before: NoteFileContents, markdown: string, sess
 /** The file of a session on one paper is named after the paper. */
 export function titleOf({ title, readings }: Session): string {
   const [paper, ...others] = readings.filter(({ role }) => role !== "related");
-  return `Notes on “${paper && others.length === 0 ? paper.title : title}”`;
+  return withoutStrayMarks(`Notes on “${paper && others.length === 0 ? paper.title : title}”`);
 }
 
 export type NewNote = AddedNote & Pick<Note, "created" | "modified">;

@@ -187,3 +187,19 @@ it.each([
   const notes = result.kind === "changed" ? readNotes(result.texts.markdown, result.texts.anchors, session).notes : [];
   expect(notes.map(privacyOf).at(-1)).toBe("section");
 });
+
+it.each([
+  ["The %%timeit magic", "The %timeit magic"],
+  ["Why <!-- breaks parsers", "Why !-- breaks parsers"],
+  ["Costs %% of Ann %% in C# <b>", "Costs %% of Ann %% in C# <b>"],
+])("a new file's title and label repeat %j as %j, which opens no comment", (title, written) => {
+  const named = parse(sessionText({}, "## Magic\n\nText.\n")).session;
+  const titled = { ...named, title, readings: [], sections: named.sections.map((each) => ({ ...each, title })) };
+  const target = { session: titled.id, section: "section-magic" };
+  const note = { id: "n-aaaaaaaaa1", kind: "note", done: false, target, body: "a", at: "" } as const;
+  expect(addNote({ markdown: "", anchors: "" }, titled, note)).toMatchObject({
+    texts: {
+      markdown: file(`# Notes on “${written}”|## Annotations|**Note** on [${written}](#magic) ^n-aaaaaaaaa1|a`),
+    },
+  });
+});

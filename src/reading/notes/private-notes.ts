@@ -20,7 +20,8 @@ import type { Note } from "../model/note";
 import { isBlank, withoutSharedIndent } from "./note-extent";
 import { splitLead } from "./note-line";
 import { notesInTaggedItems } from "./note-nesting";
-import { type NoteBlock, type NotesFile, type Part, rawTextOf } from "./notes-file";
+import { type NoteBlock, type NotesFile, type Part, rawTextOf, serializeNotesFile } from "./notes-file";
+import { withoutStrayMarks } from "./notes-heading";
 
 /** What is open between two parts. */
 interface Scope {
@@ -155,7 +156,44 @@ interface Covers {
   readonly summary: Note["coveredBy"];
 }
 
+const ownLink = /(?<=\s(?:on|in)\s+)\[[^[\]]*\](?=\((?:#|point:))/;
+const ownTitle = /^# Notes on “[^”\n]*”/;
+
+/** Defuses the marks that earlier releases copied from a session into the file's title and the labels' links. */
+function withoutCopiedMarks(file: NotesFile): NotesFile {
+  const titleAt = file.parts.findIndex((part) => part.kind === "note" || part.raw.startsWith("#"));
+  const parts = file.parts.map((part, at): Part => {
+    if (part.kind === "text" && at !== titleAt) return part;
+    const text = part.kind === "note" ? part.title : part.raw;
+    const defused = text.replace(part.kind === "note" ? ownLink : ownTitle, withoutStrayMarks);
+    if (defused === text) return part;
+    return part.kind === "note" ? { ...part, title: defused } : { ...part, raw: defused };
+  });
+  return parts.every((part, at) => part === file.parts[at]) ? file : { ...file, parts };
+}
+
+/** Returns a test of whether a text may close a mark that was defused. One that is escaped or starts code does not. */
+function closingTest(file: NotesFile, defused: NotesFile): (raw: string) => boolean {
+  const count = (each: NotesFile, mark: string): number => serializeNotesFile(each).split(mark).length;
+  const marks = [...commentMarks.keys()].filter((mark) => count(file, mark) > count(defused, mark));
+  const closes = (raw: string, mark: string): boolean => hasSpareClosing({ kind: "text", raw }, mark);
+  return (raw) =>
+    marks.some((mark) => closes(raw, mark) && closes(raw.replaceAll(/\\%%|(?<=^|`)%%(?=\w)/gm, ""), mark));
+}
+
+/** A mark in a title or a link may be the reader's if another could close it. Then both readings withhold. */
 export function coversIn(file: NotesFile, markdown: string): Covers {
+  const defused = mayHaveComment(markdown) ? withoutCopiedMarks(file) : file;
+  const covers = coversAsWritten(defused, markdown);
+  if (defused === file || !defused.parts.map(rawTextOf).some(closingTest(file, defused))) return covers;
+  const { notes, summary } = coversAsWritten(file, markdown);
+  return {
+    notes: new Map([...notes].map(([id, cover]) => [id, covers.notes.get(id) ?? cover])),
+    summary: covers.summary ?? summary,
+  };
+}
+
+function coversAsWritten(file: NotesFile, markdown: string): Covers {
   const { parts } = file;
   const isFilePrivate = isPrivateNotesFile(markdown);
   const scopes = hasPrivateMarks(markdown) ? scopesOf(file) : [];
@@ -249,7 +287,9 @@ export function marksForTextBelow(file: NotesFile, id: string): string {
   const next = file.parts[at + 1];
   const part = file.parts[at];
   if (!part || !(hasPrivateMarks(rawTextOf(part)) || rawTextOf(part).includes("-->"))) return "";
-  const { before, after }: Around<Scope> = scopesOf(file)[at] ?? { before: {}, after: {} };
+  const defused = withoutCopiedMarks(file);
+  const meant = closingTest(file, defused)(serializeNotesFile(defused)) ? file : defused;
+  const { before, after }: Around<Scope> = scopesOf(meant)[at] ?? { before: {}, after: {} };
   const isCommentChanged = before.comment !== after.comment;
   const closing = isCommentChanged && before.comment ? commentMarks.get(before.comment) : undefined;
   const heading = next?.kind === "note" && after.section !== before.section ? after.section?.raw : undefined;

@@ -203,3 +203,32 @@ it.each([
     },
   });
 });
+
+/** "&1" stands for a label whose link repeats a heading with this mark. */
+const linked = (text: string, mark: string): string =>
+  file(text.replaceAll(/&(\d)/g, `**Note** on [The ${mark}timeit magic](#magic) ^n-aaaaaaaaa$1`));
+
+it.each([
+  ["# T|&1|a|@2|b|&3|c|@4|d", "%%", [undefined, undefined, undefined, undefined]],
+  ["# T|&1|a <!-- b -->|@2|c", "<!--", [undefined, undefined]],
+  ["# T|&1|Try `%%timeit`.|@2|b", "%%", [undefined, undefined]],
+  ["# Notes on “The %%timeit magic”|sum|@1|a|&2|b", "%%", [undefined, undefined]],
+  ["---\na: b\n---|# Notes on “Why <!-- breaks”|@1|a", "", [undefined]],
+  ["# Notes on “T” %% see “U”|@1|a", "", ["comment"]],
+  ["# T|sum|# Notes on “%% T”|@1|a", "", ["comment"]],
+  ["# Notes on “%% T”|@1|a|@2|b %%|@3|c", "", ["comment", "comment", undefined]],
+  ["# T|&1|a --> b|@2|c|&3|d", "%%", [undefined, undefined, undefined]],
+  ["# T|&1|a|@2|b -->|@3|c", "<!--", ["comment", "comment", undefined]],
+  ["# T|&1|a %% b|@2|c", "%%", ["comment", undefined]],
+  ["# T|%% &1|a|@2|b %%|@3|c", "%%", ["comment", "comment", undefined]],
+  ["# T|%%|&1|a|@2|b|@3|c", "%%", ["comment", "comment", "comment"]],
+])("in %j, a mark %j that came with a title opens only a comment that may be the reader's", (text, mark, expected) =>
+  expect(causes(linked(text, mark))).toEqual(expected),
+);
+
+it.each([
+  ["# T|&1|a|@2|b|&3|c", "# T|@2|b|&3|c"],
+  ["# T|&1|a|@2|b|@3|c %%", "# T|%%|@2|b|@3|c %%"],
+])("deleting the first note of %j keeps its link's mark only if the reader has closed it", (text, expected) =>
+  expect(afterDeleting(linked(text, "%%"), "n-aaaaaaaaa1")).toBe(linked(expected, "%%")),
+);

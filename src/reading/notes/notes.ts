@@ -401,8 +401,8 @@ export function editNote(found: NoteFileContents, session: Session, requested: N
   };
   const anchored = withAnchors(anchorsFile, [{ id: edit.id, anchor }]);
   const written = serializeNotesFile(bodied);
-  // Rewriting a nested note may move its tag out of the outer note's item.
-  const keepsTag = block?.nesting && hasPrivateTag(before.body) && hasPrivateTag(after.body);
+  // Rewriting a note may move its tag out of an outer note's item, or away from the heading below.
+  const keepsTag = hasPrivateTag(before.body) && hasPrivateTag(after.body);
   const markdown = keepsTag ? withPrivacyKept(texts, written, session) : written;
   return changeResult({ markdown, anchors: serializeAnchorsFile(anchored) }, session, edit.id);
 }

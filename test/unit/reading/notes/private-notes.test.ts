@@ -232,3 +232,9 @@ it.each([
 ])("deleting the first note of %j keeps its link's mark only if the reader has closed it", (text, expected) =>
   expect(afterDeleting(linked(text, "%%"), "n-aaaaaaaaa1")).toBe(linked(expected, "%%")),
 );
+
+it("editing a note whose tag also marks the heading below keeps that section's notes private", () => {
+  const markdown = file("# T|sum|@1|a|#private\n## R|@2|b");
+  const result = editNote({ markdown, anchors: "" }, session, { id: "n-aaaaaaaaa1", body: "c\n\n#private", at: "" });
+  expect(result.kind === "changed" && causes(result.texts.markdown)).toEqual(["tag", "tag"]);
+});

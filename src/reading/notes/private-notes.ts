@@ -14,7 +14,7 @@ import {
 import { findComments, mayHaveComment } from "../publishing/comments";
 import { hasPrivateMarks, hasPrivateTag } from "../publishing/privacy";
 import { isPrivateNotesFile } from "../publishing/private-files";
-import { hasRangeEnd, hasRangeMark, rangeDepthAfter } from "../publishing/private-ranges";
+import { endsInMarkingComment, hasRangeEnd, hasRangeMark, rangeDepthAfter } from "../publishing/private-ranges";
 import { withheldLines } from "../publishing/private-text";
 import type { Note } from "../model/note";
 import { isBlank, withoutSharedIndent } from "./note-extent";
@@ -265,7 +265,8 @@ function introducesList(part: Part, marker: string): boolean {
 }
 
 /** Whether the list item or callout around a label is tagged. */
-const opensPrivately = (opening: string, label: string): boolean => hasPrivateTag(opening + splitLead(label).callout);
+const opensPrivately = (opening: string, label: string): boolean =>
+  hasPrivateTag(opening + splitLead(label).callout) || splitIntoLines(opening).some(endsInMarkingComment);
 
 /**
  * Whether the text that directly follows a note has a tag that may be meant for the note too. A major section is apart,

@@ -97,6 +97,8 @@ const lists: readonly Case[] = [
   ["a tagged item takes the notes in it", "a|- x #private\n  - @1\n  - @2\n- @3", "section, section, -"],
   ["a private callout takes the notes in it", "a|> [!private]\n> @1\n> b\n>\n> @2\n> c|@3|d", "section, section, -"],
   ["so does one whose title is a label", "a|> [!private] @1\n> b|@2|c", "section, -"],
+  ["a marking comment tags an item", "a|- x <!-- private -->\n  - @1\n    b\n  - @2\n- @3", "section, section, -"],
+  ["a closed range tags no item", "a|- x <!-- private --> y <!-- /private -->\n  - @1\n    b", "-"],
   ["an untagged item takes nothing", "- @1\n  - @2|@3|a #private", "-, -, -"],
   ["a tagged paragraph takes the list below it", "a|x: #private|- @1\n- @2|@3|b", "section, section, -"],
   ["it takes a list that starts with other items", "a|x: #private|- b\n- @1|@2|c", "section, -"],

@@ -6,6 +6,7 @@ import { findMergeConflicts } from "../markdown/conflict";
 import { withLabelsOnly } from "../markdown/inline-model";
 import { answersPrivateStep } from "../path/private-flags";
 import {
+  hasPrivateMarks,
   hasPrivateTag,
   isMarkedPrivate,
   isPrivateReading,
@@ -258,16 +259,23 @@ function withLostTagsRestored(texts: NoteFileContents, session: Session): NoteFi
 }
 
 /** Tags the notes whose place no longer makes them private, after a change to the summary or to another note. */
-function withPrivacyKept(before: NoteFileContents, markdown: string, session: Session): string {
+function withPrivacyKept(
+  before: NoteFileContents,
+  markdown: string,
+  session: Session,
+  anchors = before.anchors,
+): string {
   const covered = readNotes(before.markdown, before.anchors, session).notes.filter((note) =>
     ["section", "text below"].includes(privacyOf(note) ?? ""),
   );
   if (covered.length === 0) return markdown;
-  const file = parseFiles({ ...before, markdown }, session);
+  const file = parseFiles({ markdown, anchors }, session);
   const covers = coversIn(file, markdown).notes;
-  const uncovered = covered.filter(({ id }) => covers.get(id) === undefined);
+  const uncovered = covered
+    .filter(({ id }) => covers.get(id) === undefined)
+    .flatMap((note) => noteBlocks(file).find(({ id }) => id === note.id) ?? []);
   return serializeNotesFile(
-    uncovered.reduce<NotesFile>((edited, note) => withBody(edited, note.id, tagged(note.body)), file),
+    uncovered.reduce<NotesFile>((edited, block) => withBody(edited, block.id, tagged(bodyOf(block))), file),
   );
 }
 
@@ -399,12 +407,12 @@ export function editNote(found: NoteFileContents, session: Session, requested: N
     ownBlocks: block?.doubtful === undefined ? blockKeysOf(after.body) : undefined,
     isPrivate: hasPrivateTag(after.body),
   };
-  const anchored = withAnchors(anchorsFile, [{ id: edit.id, anchor }]);
+  const anchors = serializeAnchorsFile(withAnchors(anchorsFile, [{ id: edit.id, anchor }]));
   const written = serializeNotesFile(bodied);
-  // Rewriting a note may move its tag out of an outer note's item, or away from the heading below.
-  const keepsTag = hasPrivateTag(before.body) && hasPrivateTag(after.body);
-  const markdown = keepsTag ? withPrivacyKept(texts, written, session) : written;
-  return changeResult({ markdown, anchors: serializeAnchorsFile(anchored) }, session, edit.id);
+  // Rewriting a note may move its tag away from the notes that it covers, and a new heading may end a private section.
+  const mayUnmark = hasPrivateMarks(before.body) && !(hasPrivateTag(before.body) && hasPrivateTag(after.body));
+  const markdown = mayUnmark ? written : withPrivacyKept(texts, written, session, anchors);
+  return changeResult({ markdown, anchors }, session, edit.id);
 }
 
 /**

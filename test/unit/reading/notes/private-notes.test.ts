@@ -238,3 +238,12 @@ it("editing a note whose tag also marks the heading below keeps that section's n
   const result = editNote({ markdown, anchors: "" }, session, { id: "n-aaaaaaaaa1", body: "c\n\n#private", at: "" });
   expect(result.kind === "changed" && causes(result.texts.markdown)).toEqual(["tag", "tag"]);
 });
+
+it("a heading typed into a note does not publish the rest of the private section around it", () => {
+  const markdown = file("# T|Mine.|### M #private|@1|a|@2|b");
+  const edit = { id: "n-aaaaaaaaa1", body: "c\n\n### D\n\nd", at: "2030-01-01T00:00:00.000Z" };
+  const result = editNote({ markdown, anchors: "" }, session, edit);
+  const written = result.kind === "changed" ? result.texts.markdown : result.reason;
+  expect(causes(written)).toEqual(["section", "tag"]);
+  expect(written).toContain(edit.body);
+});

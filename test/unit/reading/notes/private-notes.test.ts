@@ -219,6 +219,8 @@ it.each([
   ["# Notes on “%% T”|@1|a|@2|b %%|@3|c", "", ["comment", "comment", undefined]],
   ["# T|&1|a --> b|@2|c|&3|d", "%%", [undefined, undefined, undefined]],
   ["# T|&1|a|@2|b -->|@3|c", "<!--", ["comment", "comment", undefined]],
+  ["# Notes on “Why <!-- breaks”|&1|a|@2|b %%|@3|c", "%%", ["comment", "comment", "comment"]],
+  ["# T|&1|a|@2|%%timeit is a magic.", "%%", [undefined, undefined]],
   ["# T|&1|a %% b|@2|c", "%%", ["comment", undefined]],
   ["# T|%% &1|a|@2|b %%|@3|c", "%%", ["comment", "comment", undefined]],
   ["# T|%%|&1|a|@2|b|@3|c", "%%", ["comment", "comment", "comment"]],
@@ -246,4 +248,9 @@ it("a heading typed into a note does not publish the rest of the private section
   const written = result.kind === "changed" ? result.texts.markdown : result.reason;
   expect(causes(written)).toEqual(["section", "tag"]);
   expect(written).toContain(edit.body);
+});
+
+it("a summary is withheld if the reader may have opened a comment around it in a note's link", () => {
+  const markdown = linked("# T|&1|a|## Summary|Mine. %%", "%%");
+  expect(summaryIn({ markdown, anchors: "" }, session, "")?.coveredBy).toBe("comment");
 });

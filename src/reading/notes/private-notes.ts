@@ -17,11 +17,11 @@ import { isPrivateNotesFile } from "../publishing/private-files";
 import { endsInMarkingComment, hasRangeEnd, hasRangeMark, rangeDepthAfter } from "../publishing/private-ranges";
 import { withheldLines } from "../publishing/private-text";
 import type { Note } from "../model/note";
+import { withoutCopiedMarks } from "./compat/copied-marks";
 import { isBlank, withoutSharedIndent } from "./note-extent";
 import { splitLead } from "./note-line";
 import { notesInTaggedItems } from "./note-nesting";
 import { type NoteBlock, type NotesFile, type Part, rawTextOf, serializeNotesFile } from "./notes-file";
-import { withoutStrayMarks } from "./notes-heading";
 
 /** What is open between two parts. */
 interface Scope {
@@ -154,22 +154,6 @@ interface Covers {
   /** By the note's id. */
   readonly notes: ReadonlyMap<string, Note["coveredBy"]>;
   readonly summary: Note["coveredBy"];
-}
-
-const ownLink = /(?<=\s(?:on|in)\s+)\[[^[\]]*\](?=\((?:#|point:))/;
-const ownTitle = /^# Notes on “[^”\n]*”/;
-
-/** Defuses the marks that earlier releases copied from a session into the file's title and the labels' links. */
-function withoutCopiedMarks(file: NotesFile): NotesFile {
-  const titleAt = file.parts.findIndex((part) => part.kind === "note" || part.raw.startsWith("#"));
-  const parts = file.parts.map((part, at): Part => {
-    if (part.kind === "text" && at !== titleAt) return part;
-    const text = part.kind === "note" ? part.title : part.raw;
-    const defused = text.replace(part.kind === "note" ? ownLink : ownTitle, withoutStrayMarks);
-    if (defused === text) return part;
-    return part.kind === "note" ? { ...part, title: defused } : { ...part, raw: defused };
-  });
-  return parts.every((part, at) => part === file.parts[at]) ? file : { ...file, parts };
 }
 
 /** Returns a test of whether a text may close a mark that was defused. One that is escaped or starts code does not. */

@@ -273,7 +273,8 @@ function withPrivacyKept(
   const covers = coversIn(file, markdown).notes;
   const uncovered = covered
     .filter(({ id }) => covers.get(id) === undefined)
-    .flatMap((note) => noteBlocks(file).find(({ id }) => id === note.id) ?? []);
+    .flatMap((note) => noteBlocks(file).find(({ id }) => id === note.id) ?? [])
+    .filter((block) => !hasPrivateTag(bodyOf(block)));
   return serializeNotesFile(
     uncovered.reduce<NotesFile>((edited, block) => withBody(edited, block.id, tagged(bodyOf(block))), file),
   );

@@ -254,3 +254,9 @@ it("a summary is withheld if the reader may have opened a comment around it in a
   const markdown = linked("# T|&1|a|## Summary|Mine. %%", "%%");
   expect(summaryIn({ markdown, anchors: "" }, session, "")?.coveredBy).toBe("comment");
 });
+
+it("a note that an edit both tags and parts from a private heading gets one tag", () => {
+  const markdown = file("# T|Mine.|@1|a|### M #private|@2|b");
+  const result = editNote({ markdown, anchors: "" }, session, { id: "n-aaaaaaaaa1", body: "a\n\n#private", at: "" });
+  expect(result.kind === "changed" && result.texts.markdown.match(/^#private$/gm)).toEqual(["#private"]);
+});

@@ -73,6 +73,13 @@ const comments: readonly Case[] = [
   ["a comment runs from a quotation into the text typed there", "@1|> a %% b~\n>\n> c %%|d", "comment"],
   ["one split comment is enough", "@1|> a %%b%% c %%d\n> e%%~|f", "comment"],
   ["a comment lies on the attribution's line", "@1|> a~. %%b%%|c", "comment"],
+  ["a comment runs from a passage into the body", "**Note** on a passage ^n-1|> a %% b|c %% d", "comment"],
+  [
+    "a comment may start in the item that holds a note",
+    "a|- an item that is longer than a label %% x\n  - @1\n    b|@2|c",
+    "comment, comment",
+  ],
+  ["a mark in the file's title counts if a note closes it", "# Notes on “a %% b”|@1|c|@2|d %% e", "comment, comment"],
   ["a comment ends above a quotation", "@1\n%% a\nb %%|> c~|d", "-"],
   ["a comment starts directly below a quotation", "@1|> a %%b%%~\n%%c\nd%%", "-"],
   ["a comment lies in the last line of a passage", "**Note** on a passage ^n-1|> a\n> b %%c%%|d", "-"],
@@ -88,6 +95,7 @@ const ranges: readonly Case[] = [
   ["a range may end in the middle of a note", "a|#private/start|@1|#private/end|b|@2|c", "section, -"],
   ["a start is stray if the last end is above it", "@1|#private/start|a|#private/end|#private/start|b|@2|c", "-, -"],
   ["spaces below a start leave it the last line", "@1|a|#private/start\n  |@2|b", "-, section"],
+  ["a range may start above a quotation", "@1\n#private/start|> a~|b|@2|c|@3|#private/end", "-, section, section"],
   ["a quotation ends no range", "a|#private/start|@1|> b #private/end~|c|@2|d", "section, section"],
   ["code ends no range", "a|#private/start|@1|```\n#private/end\n```|@2|b", "section, section"],
 ];
@@ -98,6 +106,7 @@ const lists: readonly Case[] = [
   ["a private callout takes the notes in it", "a|> [!private]\n> @1\n> b\n>\n> @2\n> c|@3|d", "section, section, -"],
   ["so does one whose title is a label", "a|> [!private] @1\n> b|@2|c", "section, -"],
   ["a marking comment tags an item", "a|- x <!-- private -->\n  - @1\n    b\n  - @2\n- @3", "section, section, -"],
+  ["it does so from any of the item's lines", "a|- x <!-- private -->\n  y\n  - @1\n    b", "section"],
   ["a closed range tags no item", "a|- x <!-- private --> y <!-- /private -->\n  - @1\n    b", "-"],
   ["an untagged item takes nothing", "- @1\n  - @2|@3|a #private", "-, -, -"],
   ["a tagged paragraph takes the list below it", "a|x: #private|- @1\n- @2|@3|b", "section, section, -"],
@@ -126,6 +135,7 @@ describe.each([
 it.each([
   ["is in a private file", "---\ndraft: true\n---|a|@1|b", "file"],
   ["goes on in a comment", "@1|a|%%|@2|b|## x|c|%%", "comment"],
+  ["closes a comment from the file's title", "# Notes on “a %% b”|@1|c|## x|d %% e", "comment"],
   ["goes on in a range", "@1|a|#private/start|@2|b|## x|c", "note above"],
   ["follows a tagged note", "@1|a #private|---|b", "note above"],
   ["follows a note in a private section", "## x #private|@1|a|### y|b", "note above"],
@@ -138,6 +148,15 @@ it.each([
 ])("a summary that %s is covered accordingly", (_, text, expected) =>
   expect(covers(markdownOf(text)).summary).toBe(expected),
 );
+
+it("a heading that was typed into a nested note's card ends no section", () => {
+  const markdown = markdownOf("### x #private|- a\n  @1\n  b|@2|c");
+  const { parts, eol } = parsed(markdown);
+  const withHeading = parts.map((part) =>
+    part.kind === "note" && part.id === idOf(1) ? { ...part, rest: `${part.rest}### y\n\n` } : part,
+  );
+  expect(coversIn({ parts: withHeading, eol }, markdown).notes.get(idOf(2))).toBe("section");
+});
 
 describe("a tag in the text below a note", () => {
   it.each([

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { renderMarkdownExport } from "../../../../src/reading/export/export-markdown";
 import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
 import { withoutPrivateParts } from "../../../../src/reading/publishing/private-fields";
+import { isDeclaredPrivate } from "../../../../src/reading/publishing/private-files";
 import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
 import { publicBrief } from "../../../../src/reading/export/public-brief";
 import { publicNotes } from "../../../../src/reading/publishing/public-notes";
@@ -134,6 +135,17 @@ it.each(["#privatenotes", "#private-notes", "#private/hr"])("%s covers a questio
 it("a tag among a file's properties counts in any case", () =>
   expect(withoutPrivateParts("---\ntags: [privatenotes]\n---\nqq")).toBe(""));
 
+it.each([
+  ["properties below a linter's comments", "<!-- a -->\n<!-- b -->\n\n---\nprivate: true\n---\nqq"],
+  ["an indented tag at its top", "    #private\n\nqq\n\n## qq\n\nqq"],
+  ["a tagged title below comments", "%% a %% %% b %%\n\n# qq #private\n\n# qq\n\nqq"],
+])("a whole file is withheld for %s", (_, source) => expect(withoutPrivateParts(source)).toBe(""));
+
+it.each(["private:  true", "visibility:  private", 'access: "private"', "visibility: private  "])(
+  "the property %j declares a file private, even if it holds a season's settings",
+  (field) => expect(isDeclaredPrivate(`---\n${field}\n---\nqq`)).toBe(true),
+);
+
 it("a question or recap that goes to a chat names no private heading", () => {
   const session = sessionOf("## Open sea\n\n## qq plans #private\n");
   const text = "[qq plans](session:s1#qq-plans-private)";
@@ -220,6 +232,7 @@ it.each([
 it.each([
   ["caption", 'table: ["qq | qq", "qq | qq"]\n    caption: "qq #private"'],
   ["caption of a figure", "figure: Figure 77\n    caption: qq #private"],
+  ["figure", 'figure: "qq #private"\n    caption: qq'],
   ["caption of a simulation", 'caption: "qq #private"\n    lab: qq\n    play: qq'],
   ["header", 'table:\n      - "qq | qq #private"\n      - qq | qq\n      - qq | qq\n    caption: qq'],
 ])("a tagged %s covers a question's evidence", (_, evidence) => {

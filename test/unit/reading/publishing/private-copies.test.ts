@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Note } from "../../../../src/reading/model/note";
 import type { BorrowedGuide, Session } from "../../../../src/reading/model/session";
-import { withOwnTag } from "../../../../src/reading/publishing/privacy";
+import { newPrivateLineTest, withOwnTag } from "../../../../src/reading/publishing/privacy";
 import { publicSource } from "../../../../src/reading/publishing/private-fields";
 import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
 import { sharesMostLines, withholdsMore } from "../../../../src/reading/publishing/private-versions";
@@ -46,13 +46,22 @@ it.each([
   expect(withOwnTag(note(body, { coveredBy: "section" }))).toEqual(note(tagged, { coveredBy: "section" })),
 );
 
-it("a note loses the anchor of a section whose heading is gone", () => {
+it.each([
+  ["- qq #private", false],
+  ["qq, private", true],
+])("after a version with the line %j, a tag on those words is new: %s", (known, isNew) =>
+  expect(newPrivateLineTest(`Boats\n${known}`)("qq #private")).toBe(isNew),
+);
+
+it.each([
+  ["section-qq--2", "qq"],
+  ["section-qq--12", "qq"],
+  ["section-qq-section-costs", "qq-section-costs"],
+  ["section-qq--2-years", "qq--2-years"],
+])("a note loses the anchor %s if its heading is gone", (anchor, heading) => {
   const under = (section: string): Note => note("a", { target: { session: "s", section } });
-  const known = { ...nothingKnown, isGone: (words: string) => words === "qq" };
-  expect(publicNotes([under("section-qq--2"), under("section-open")], known)).toEqual([
-    note("a"),
-    under("section-open"),
-  ]);
+  const known = { ...nothingKnown, isGone: (words: string) => words === heading };
+  expect(publicNotes([under(anchor), under("section-open")], known)).toEqual([note("a"), under("section-open")]);
 });
 
 it.each([

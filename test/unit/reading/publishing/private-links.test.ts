@@ -1,6 +1,7 @@
 // Which links spell out private words, and what remains of them. "qq" is a private word.
 import { describe, expect, it } from "vitest";
 import {
+  headingKeys,
   linkedPlaces,
   unpublishedAnchorTest,
   withheldLinks,
@@ -68,6 +69,13 @@ it.each([
   expect(withoutPrivateText(written)).toBe(published),
 );
 
+it.each([
+  ["## Section two", ["sectiontwo", "two"]],
+  ["## Cross section costs", ["crosssectioncosts"]],
+  ["## Rent {#costs}", ["rentcosts", "rent"]],
+  ["^one\n\na ^two \n\nb ^no id", ["one", "two"]],
+])("a link may name the places in %j as %j", (text, keys) => expect(new Set(headingKeys(text))).toEqual(new Set(keys)));
+
 it("a text whose links are all public keeps its line endings", () => {
   const text = "[[#Open sea]]\r\n\r\n## Open sea\r\n";
   expect(withoutPrivateText(text)).toBe(text);
@@ -104,6 +112,11 @@ describe("the private words that a season's links spell out", () => {
   it("include the heading of a private question's minutes, in a file without tags", () => {
     const texts = ["[See](2.md#who-left)", "### Who left?\n\nAnn."];
     expect(keysOf(texts, [{ id: "p1", text: "Who left?" }])).toEqual(["wholeft"]);
+  });
+
+  it("include the heading of a reading that is private without a tag", () => {
+    const source = "---\nreadings:\n  - id: r\n    private: true\n---\n<!-- reading: r -->\n## qq\n";
+    expect(keysOf(["[See](2.md#qq)", source], [])).toEqual(["qq"]);
   });
 
   it("are none in a season that has nothing private", () => expect(keysOf(["[See](2.md#missing)"], [])).toEqual([]));

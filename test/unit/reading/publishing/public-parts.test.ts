@@ -8,6 +8,7 @@ import { noteLinkLabel } from "../../../../src/reading/publishing/note-link-labe
 import { ifUnmarked, isMarkedPrivate } from "../../../../src/reading/publishing/privacy";
 import {
   firstLineWithMixedEntries,
+  markdownTextsOf,
   publicProblems,
   withoutPrivateFields,
   withoutPrivateParts,
@@ -15,6 +16,7 @@ import {
 import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
 import { publicBrief } from "../../../../src/reading/export/public-brief";
 import { nothingKnown, withoutWithheldContext } from "../../../../src/reading/publishing/withheld-passages";
+import { hasBegun } from "../../../../src/reading/publishing/public-minutes";
 import { publicNotes } from "../../../../src/reading/publishing/public-notes";
 import { isLeftOpen, minuteLines } from "../../../../src/reading/meeting/public-recap";
 import { parse, sessionText } from "../session/session-text";
@@ -59,6 +61,7 @@ describe("front matter", () => {
   it.each([
     ["an entry that starts below its dash", "list:\n  -\n    id: 'qq #private'\n    more: qq\n", "list:\n  -\n"],
     ["a field whose value starts below it", "qq:\n  'qq #private'\nyear: 1998\n", "year: 1998\n"],
+    ["a nested field below a tag", "venue:\n  #private\n  city: qq\n  year: 1998\n", "venue:\n  year: 1998\n"],
     ["an entry whose second line is tagged", "list:\n  - a\n  - 'qq\n    qq #private'\n", "list:\n  - a\n"],
     [
       "a title that names no entry",
@@ -81,6 +84,14 @@ describe("front matter", () => {
     expect(withoutPrivateParts(source)).toBe(source);
   });
 
+  it("loses the heading of a vault's link that stands beside a plain one", () => {
+    const source = '---\nstandfirst: "See [[Boats]] and [[Diary#qq]]"\n---\n';
+    expect(withoutPrivateParts(source)).toBe(source.replace("#qq", ""));
+  });
+
+  it("is searched for links apart from the body, with each value as it is written", () =>
+    expect(markdownTextsOf("---\nid: 007\n---\nBoats")).toEqual(["Boats", "id", "007"]));
+
   it("reports only a line that mixes a private entry with a public one", () => {
     const separate = "one: [a, b]\ntwo:\n  - a\n  - 'qq #private'\n";
     expect(firstLineWithMixedEntries(separate)).toBeUndefined();
@@ -96,8 +107,8 @@ it("reports no problem that could quote a private line", () => {
   expect(publicProblems(problems, source, parse(source).session)).toEqual([problemOn("Open")]);
 });
 
-it("withholds the section of a reading that only the front matter tags", () => {
-  const source = "---\nreadings:\n  - id: r\n    private: true\n---\n<!-- reading: r -->\n## qq\n";
+it.each(["r", "007"])("withholds the section of the reading %s, which only the front matter tags", (id) => {
+  const source = `---\nreadings:\n  - id: ${id}\n    private: true\n---\n<!-- reading: ${id} -->\n## qq\n`;
   expect(withoutPrivateParts(source)).not.toContain("qq");
 });
 
@@ -213,6 +224,14 @@ describe("a brief", () => {
 });
 
 describe("minutes", () => {
+  it.each([
+    ["2027-03-02T10:00:00Z", "2027-03-02T10:00:00Z"],
+    ["2027-03-02", "2027-03-01T10:00:00Z"],
+  ])("of a meeting on %s wait until it may have begun, at %s", (meeting, start) => {
+    const session = { ...parse(sessionText({}, "Open\n")).session, meeting };
+    expect([-1, 0].map((offset) => hasBegun(session, Date.parse(start) + offset))).toEqual([false, true]);
+  });
+
   it("become plain lines, without pictures or markers", () => {
     const minutes = "## Leases\n-\n- 3 - 2 ![a board](board.png)\n\n```lab\nid: paxos\n```\n\n```\nkept\n```";
     expect(minuteLines(minutes).filter((line) => line !== "```")).toEqual(["Leases", "3 - 2", "kept"]);

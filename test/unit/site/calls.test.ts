@@ -53,6 +53,10 @@ it.each([
   [`${link}\n\n| Passcode |  | lamp`, `${withheld}\n\n| Passcode |  | (not published) `],
   [`Knock (twice) at ${link}\nlamp->door`, `${withheld}\n`],
   [`> > Join ${link}\n> > and knock`, `> > ${withheld}\n> >`],
+  [`Join ${link.replace("zoom.us", "zoom.u%73")}`, withheld],
+  [`Join\n${link}\ntoday.\n\nDial 812 3456 7890.`, `${withheld}\n\n\n\n${withheld}`],
+  [`${link}\n\n81234567890 is the number.`, `${withheld}\n\n${withheld}`],
+  [`${link}\n\nBoats.\n\nPassword hunter22 is weak.`, `${withheld}\n\nBoats.\n\nPassword hunter22 is weak.`],
 ])("publishes %j as %j", (body, published) => expect(publishedBody(body)).toBe(published));
 
 it.each(["1. ", "10) ", "- [ ] ", "  * [x] ", "[^call]: "])("a withheld passage keeps its opening %j", (opening) =>
@@ -153,6 +157,7 @@ it("takes the addresses in `where` fields for calls, and the labelled ones in th
 
 it.each([
   { where: link, body: "" },
+  { where: "Room 4, or dial 812 3456 7890", body: "" },
   { where: "Room 4", body: `Join at ${link}` },
 ])("knows the number of the call in %j wherever else it is written", (fields) => {
   const { revealsCall, withoutCalls } = callFilter({ ...fields, sessions: [] });
@@ -251,4 +256,20 @@ describe("in a file for a public repository", () => {
       `Boats;Attic ${withheld}\nGulls;Attic ${withheld}`,
     ),
   );
+});
+
+it.each([
+  ["https://talk.example/club", "Join talk.example/club", withheld],
+  ["https://talk.example/club/", "Join http://talk.example/club", withheld],
+  ["https://talk.example/club?key=lamp", "Join https://talk.example/club", withheld],
+  ["go.example/https://talk.example/club", "Join go.example/https://talk.example/club", withheld],
+  ["https://talk.example/club", "Read https://talk.example/papers", "Read https://talk.example/papers"],
+  ["https://", "Boats.", "Boats."],
+])("if the group meets at %j, %j is published as %j", (where, body, published) =>
+  expect(publishedBody(body, where)).toBe(published),
+);
+
+it("an id or an address for questions is kept, unless it is a text about the call", () => {
+  const { withoutCalls } = callFilter({ where: link, sessions: [] });
+  expect(withoutCalls({ id: "81234567890", ask: `Ask at ${link}` })).toEqual({ id: "81234567890", ask: withheld });
 });

@@ -52,6 +52,13 @@ describe("the organiser's copy of a reading", () => {
     ]);
   });
 
+  it("is not listed as withheld, and does not replace another copy of the same name", async () => {
+    const copies = [{}, { session: "s1", bytes: Buffer.from("%PDF other") }];
+    const site = await publish("publish: [pdfs]", files, copies);
+    expect(site.copies().map(([, bytes]) => String(bytes))).toEqual(["%PDF", "%PDF other"]);
+    expect(site.disclosure().withheld).toEqual([]);
+  });
+
   it.each<[string, Partial<ReadingCopy>, readonly string[]]>([
     ["audience: internal\npublish: [pdfs]", { isMembersOnly: true }, ["Gulls.pdf"]],
     ["audience: public\npublish: [pdfs]", { isMembersOnly: true }, []],
@@ -109,6 +116,16 @@ describe("a shared note", () => {
       [`${notesPath}.anchors.json`]: anchors,
     });
     expect(content.notes.get("s1") ?? []).toHaveLength(count);
+  });
+
+  it.each([
+    ["notes", [undefined, undefined]],
+    ["notes, names", ["bo", undefined]],
+  ])("names its asker only if it is a question and names are published: [%s]", async (materials, askers) => {
+    const site = await publish(`audience: public\npublish: [${materials}]`, {
+      [`${notesPath}.md`]: "## Question ^n-a\n\nWhy?\n\n## Note ^n-b\n\nBoats.",
+    });
+    expect(site.content.notes.get("s1")?.map(({ askedBy }) => askedBy)).toEqual(askers);
   });
 
   it("with the season's only call has that call listed as withheld", async () => {
@@ -207,4 +224,33 @@ describe("a guide", () => {
       { place: folder, lines: ["Boats · tides", "Why?"] },
     ]);
   });
+});
+
+it("an attached file that only has “.pdf” amid its name is not published", async () => {
+  const site = await publish("publish: [pdfs]", {
+    "1-a.md": session(1, "Words.", reading("tides", "title: Tides, file: tides.pdf.txt")),
+    "tides.pdf.txt": "Rent.",
+  });
+  expect([site.copies(), site.warnings(), site.content.isListed]).toEqual([[], [], true]);
+});
+
+it("a call that has been moved out of the season's files is withheld wherever it recurs", async () => {
+  const site = await publish("", {
+    "../../call-links.txt": "Call link: https://talk.example/club\n",
+    "1-a.md": session(1, "Join https://talk.example/club"),
+  });
+  expect(site.content.sessions[0]?.body.trim()).toBe("(call link not published)");
+});
+
+it.each(["http", "https"])("the review lists a link to slides over %s", async (scheme) => {
+  const text = session(1).replace("title: Boats", `$&\nslides: ${scheme}://example.org/slides`);
+  expect((await publish("", { "1-a.md": text })).disclosure().published).toContain("Links to the slides of session 1");
+});
+
+it("a session borrows the group's guide to its paper", async () => {
+  const paper = reading("boats", "title: Boats, link: https://example.org/boats");
+  const guide = await readSeasonFolder(folderWith({ "guide.md": session(2, "Oars.", paper) }), registry);
+  const source = redactSeason(await readClub({ "1-a.md": session(1, "Words.", paper) }), "public", registry, now);
+  const { sessions } = (await publishableSeason(source, registry, [], [guide.season])).content;
+  expect(sessions[0]?.borrowed?.map((each) => each.session.id)).toEqual(["s2"]);
 });

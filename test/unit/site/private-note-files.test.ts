@@ -116,6 +116,43 @@ it("each note follows its own paper to another session, unless its session still
   ]);
 });
 
+it.each(["1-a.ada.md.bak", "Harbours.txt"])("%s is not taken for a notes file", async (name) => {
+  expect((await read({ [`club/${name}`]: notes("Withdrawn", "club/s1/ada") })).bodies).toEqual([]);
+});
+
+it("the original is known by its usual name even if that has “md” in the middle", async () => {
+  const files = {
+    "club/2-amdahl.ada.md": notes("Kept", "club/s2/ada"),
+    "club/0.md": notes("Withdrawn", "club/s2/ada"),
+  };
+  expect((await read(files, { "2-amdahl.md": session(2) })).bodies).toEqual(["Kept"]);
+});
+
+describe("a file's anchors are found", () => {
+  const title = "Scheduling Boats in a Small Harbour";
+  const anchors = (fields: object): string =>
+    JSON.stringify({ version: 1, papers: [{ id: "boats", title }], notes: {}, ...fields });
+  const id = "club/s1/amdahl";
+
+  it.each<[string, Files]>([
+    ["beside it", { "club/1-a.amdahl.anchors.json": anchors({}) }],
+    [
+      "by its id, in the original before any copy",
+      {
+        "club/A (conflicted copy).anchors.json": anchors({ id, papers: [] }),
+        "club/Former.anchors.json": anchors({ id }),
+        "club/Z (conflicted copy).anchors.json": anchors({ id, papers: [] }),
+      },
+    ],
+  ])("%s", async (_, files) => {
+    const { all } = await read(
+      { "club/1-a.amdahl.md": cited("boats"), ...files },
+      { "2-b.md": session(2, "", reading("later", `title: ${title}`)) },
+    );
+    expect(all.map(({ target }) => target.session)).toEqual(["s2"]);
+  });
+});
+
 describe("the notes behind a season's minutes", () => {
   const question = { id: sharedQuestionId("n-1"), text: "Why?" };
   const minuted = writeMinutes(session(2), { question, text: "Because.", answered: true, base: noMinutes });

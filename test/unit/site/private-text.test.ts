@@ -1,6 +1,7 @@
 // What is removed from a season's files before a website is made of them, and how the organiser is told.
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { correctionsFileName } from "../../../src/importer/session-files";
 import type { Audience } from "../../../src/reading/model/session";
 import { reachWarnings } from "../../../src/site/privacy-warnings";
 import { type RedactedFolder, redactSeason } from "../../../src/site/private-text";
@@ -59,6 +60,16 @@ describe("of an imported schedule", () => {
     expect((await redact({ ...imported, "season.md": season("", text) })).season.body.trim()).toBe("");
   });
 
+  it("a column that the organiser has chosen is published, and is not listed as withheld", async () => {
+    const redacted = await redact({
+      ...imported,
+      [correctionsFileName]: JSON.stringify({ publicColumns: ["Notes"] }),
+      "1-a.md": session(1, kept("Notes: Bo is slow")),
+    });
+    expect(JSON.stringify(redacted.season)).toContain("Bo is slow");
+    expect(redacted.withheld).toEqual([]);
+  });
+
   it("an extra column is withheld, and named", async () => {
     const redacted = await redact({ ...imported, "1-a.md": session(1, kept("Notes: Bo is slow")) });
     expect(JSON.stringify(redacted.season)).not.toContain("slow");
@@ -71,6 +82,7 @@ describe("of an imported schedule", () => {
 it.each([
   ["1-a.md", session(1, "Rent.\n\n<!-- /private -->"), 12],
   ["rules.md", "Rent.\n\n## More\n\n#private/end\n", 5],
+  ["season.md", season("", "Rent.\n\n<!-- /private -->"), 8],
 ])("publishing stops at a range in %s that ends but never started", (name, text, line) =>
   expect(redact({ [name]: text })).rejects.toThrow(`${join("club", name)}:${line}: This ends a private range`),
 );
@@ -82,6 +94,10 @@ it.each<[Files, string]>([
     "Private text or comments on 2 lines of 1-a.md. A comment that starts with “%%” is never closed, so it hides the rest",
   ],
   [{ "remarks/unnamed.md": "Words." }, "All of remarks/unnamed.md"],
+  [{ "rules.md": "Words.\n\n%%\nRent\n  \n%%\n" }, "Private text or comments on 3 lines of rules.md"],
+  [{ "rules.md": "---\nprivate: true\n---\nRent.\n\n#private/end\n" }, "All of rules.md, which is tagged as private"],
+  [{ "rules.md": "---\ntitle: A\n---\nRent.\n\n---\n#private\n" }, "All of rules.md, which is tagged as private"],
+  [{ "season.md": season("", "Rent.\n\n---\n#private\n") }, "Private text or comments on 2 lines of season.md"],
 ])("the review of %j lists as withheld: %s", async (files, line) => {
   expect((await redact(files)).withheld).toEqual([line]);
 });
@@ -96,3 +112,34 @@ it.each([
 ])("the surprising reach of the tag in %j is reported at its line", (text, warning) =>
   expect(reachWarnings("a.md", text)).toEqual([expect.stringContaining(warning)]),
 );
+
+it.each([
+  ["", 1],
+  ["---\nprivate: true\n---\n", 0],
+])("a doubtful tag in a page that starts with %j gives the organiser %i warnings", async (start, count) => {
+  const { warnings } = await redact({ "rules.md": `${start}# A\n\nRent.\n\nDues.\n\n#private\n` });
+  expect(warnings.filter((warning) => warning.includes("The tag here"))).toHaveLength(count);
+});
+
+it("a public site lacks the minutes in the season's own text", async () => {
+  const { about } = await redact({ "season.md": season("", "We row.\n\n## Minutes\n\nWe met.") }, "public");
+  expect(about.trim()).toBe("We row.");
+});
+
+it.each(["season.md", "rules.md"])("a link does not reveal a private heading of %s", async (name) => {
+  const text = "We row.\n\n## Rent arrears #private\n\nDue.\n";
+  const redacted = await redact({
+    [name]: name === "season.md" ? season("", text) : text,
+    "1-a.md": session(1, `Boats. See [Rent arrears](${name}#rent-arrears).`),
+  });
+  expect(redacted.season.sessions[0]?.body).toContain("Boats.");
+  expect(JSON.stringify(redacted.season)).not.toContain("arrears");
+});
+
+it.each([
+  ["rules.md", 1],
+  ["remarks/unnamed.md", 0],
+])("a tag amid the text of %s leads to %i offers to publish the rest", async (name, count) => {
+  const { rangeOffers } = await redact({ [name]: "We row.\n\nRent. #private\n\nCome along.\n" });
+  expect(rangeOffers).toHaveLength(count);
+});

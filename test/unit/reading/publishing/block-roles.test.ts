@@ -30,13 +30,19 @@ describe.each([
   {
     role: "a picture",
     hasRole: ofBlock(isPicture),
-    examples: ["![a](1.png)", "![[1.png]]", "[![a](1.png)](large.png)"],
+    examples: [
+      "![a](1.png)",
+      "![[1.png]]",
+      "[![a](1.png)](large.png)",
+      "![a](1.png) ^id ",
+      "[![a](1.png)][r]||[r]: large.png",
+    ],
     others: ["[[Home]]", "`code`", "[a](1.png)", "![a](1.png) shows it"],
   },
   {
     role: "a caption",
     hasRole: ofBlock(isCaption),
-    examples: ["*A boat*", "Table: boats", "Table 12: boats", "Fig. 3. Boats", "**Source**: Ann"],
+    examples: ["*A boat*", "Table: boats", "Table 12: boats", "Table  2: boats", "Fig. 3. Boats", "**Source**: Ann"],
     others: ["See *this*", "Tables are dull", "Table 2 shows it"],
   },
   {
@@ -60,7 +66,14 @@ describe.each([
   {
     role: "a lone tag",
     hasRole: ofBlock(isLoneTag),
-    examples: ["#private", "<!-- #private -->", "%% #work #private %%"],
+    examples: [
+      "#private",
+      "<!-- #private -->",
+      "%% #work #private %%",
+      "[[private¦Only me]]",
+      "private::true",
+      "#private ^id ",
+    ],
     others: ["#work", "Mine #private", "> #private"],
   },
   {

@@ -23,6 +23,8 @@ it.each([
   ["no subsection, from HTML within a sentence", "x <h1> #private||### a"],
   ["no subsection, from HTML in a listing", "    <h1>x #private</h1>||### a"],
   ["an underlined section, up to the next one", "a||x #private|---||y||b|---||a"],
+  ["the last section, with the comments that end the text", "a||## x #private||y||<!-- formerly: z -->"],
+  ["its own comment, although that belongs to the heading below", "## a||<!-- formerly: x #private -->||## b"],
   ["the text up to the first heading, from the first line", "#private||x||## a"],
 ])("a tag withholds %s", (_, source) => expectOnlyPublicWords(source));
 
@@ -32,6 +34,8 @@ it("a tag in an imported page's last entry leaves the closing fence", () =>
 describe("a tagged last item", () => {
   it.each([
     ["a picture below a comment", "- x #private||<!-- key -->||![y](1.png)||z||## a"],
+    ["a picture below a block's id", "- x #private||^long-id ||![y](1.png)||z||## a"],
+    ["a picture, although an earlier item is tagged too", "- x #private|- a|- y #private||![z](1.png)||## b"],
     ["a definition that touches it", "- x #private|  ```|  ```|[r]: /y||z||## a"],
   ])("may go on in %s", (_, source) => expectOnlyPublicWords(source));
 
@@ -39,6 +43,7 @@ describe("a tagged last item", () => {
     ["a paragraph below a comment", "- x #private|<!-- key -->||a"],
     ["a paragraph below a definition", "- x #private||[r]: /a||b"],
     ["a paragraph that is indented as far", "  - x #private||  a"],
+    ["a paragraph that only starts like a block's id", "- x #private||^2 a||![b](1.png)"],
     ["a rule", "- x #private||***||a"],
     ["an underlined heading", "- x #private||a|---||b"],
   ])("ends at %s", (_, source) => expectOnlyPublicWords(source));
@@ -77,6 +82,14 @@ describe("a question", () => {
   it("takes no folded part whose title happens to be its id", () =>
     expectOnlyPublicWords("::: point costs|x #private|:::||## a||::: more costs|b|:::"));
 
+  it("keeps its follow-ups if it is public", () =>
+    expectOnlyPublicWords("::: point p1|a|:::||::: point p2 under=p1|b %%x%%|:::"));
+
+  it("loses its minutes past a listing of another question's comment", () =>
+    expectOnlyPublicWords("<!-- point: p1 -->||x||    <!-- point: p2 -->||y||### a", {
+      points: [{ id: "p1", text: "Who left?" }],
+    }));
+
   it("loses its minutes, with their subsections, if their comment is tagged", () =>
     expectOnlyPublicWords("## a||<!-- point: p1 #private -->|### x|y|#### z|z||### b"));
 
@@ -113,7 +126,36 @@ it.each([
     "no tag from a later comment that runs on",
     "<!-- private -->|x|<!-- /private -->||## a||x <!-- #private||y --> z||## b",
   ],
+  [
+    "no tag from a comment that runs on between two ranges",
+    "<!-- private -->|x|<!-- /private -->||## a||x <!-- #private||y --> z||## b||<!-- private -->|x|<!-- /private -->",
+  ],
+  [
+    "no tag from a later range that starts within a line",
+    "|<!-- private -->|x|<!-- /private -->||## a||x <!-- private --> #private||y|<!-- /private -->||z||## b",
+  ],
+  ["its heading's section, to the end of a quotation", "> #private/start|> ## x|> #private/end|>|> y||b"],
+  ["its heading's section, to the end of an open folded part", "::: more a|#private/start|### x|#private/end||y"],
 ])("a range takes %s", (_, source) => expectOnlyPublicWords(source));
+
+it("a range that takes a heading's section leaves the closing line of its folded part", () =>
+  expect(withoutPrivateText(lines("::: more a|#private/start|### x|#private/end|y|:::||b"))).toBe(
+    lines("::: more a|:::||b"),
+  ));
+
+it("a private reading goes on past a subheading, whatever that is called or assigned to", () =>
+  expectOnlyPublicWords("## a||<!-- reading: r1 -->|## x||<!-- reading: r2 -->|### y||### Discussion||## z", {
+    readings: ["r1"],
+  }));
+
+it.each([
+  "a||<h2>Minutes</h2>||x||## b",
+  'a||<details><summary class="wide">Minutes</summary>||x||</details>||## b',
+  "a||<details><summary><strong>Minutes</strong></summary>||x||</details>||## b",
+  "a||```|minutes|```||```|<summary>Minutes</summary>|```||b",
+])("a title in HTML opens minutes, but a listing does not: %j", (source) =>
+  expectOnlyPublicWords(source, { minutes: true }),
+);
 
 it.each<[string, Rules]>([
   ["a||  <!-- reading: r1 -->|## x||y", { readings: ["r1"] }],
@@ -148,6 +190,14 @@ it("the lines below a tagged comment that runs on are traced to the original", (
 
 it.each([
   ["a tagged paragraph is added", "a", "a||x #private", "a"],
+  ["a tagged paragraph is added after its final line break", "a|", "a||x #private", "a"],
+  ["a tagged item replaces it", "a", "- x #private||b", "b"],
+  [
+    "it has a range",
+    "a||#private/start|b|#private/end",
+    "a %%x%%||#private/start|b|#private/end",
+    "a||#private/start|b|#private/end",
+  ],
   ["a lone tag is added, which is about the text above", "x", "x||#private", ""],
   ["a tagged paragraph is added to its last item", "- a|- x", "- a|- x||  y #private", "- a"],
   ["it has a comment of several paragraphs", "a %% b||b %%", "a %% b||b %%||a %%x%%", "a %% b||b %%||a"],

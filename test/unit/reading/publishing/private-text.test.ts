@@ -2,6 +2,7 @@
 import { expect, it } from "vitest";
 import { audienceOf, mayPublish } from "../../../../src/reading/publishing/audience";
 import { audienceChange } from "../../../../src/reading/session/season-file";
+import { opensMinutes } from "../../../../src/reading/publishing/minutes-title";
 import { hasPrivateTag, publicSession } from "../../../../src/reading/publishing/privacy";
 import { withoutPrivateFields } from "../../../../src/reading/publishing/private-fields";
 import { isPrivateFile } from "../../../../src/reading/publishing/private-files";
@@ -299,12 +300,20 @@ it.each(["Raft in ten minutes", "Minutes matter", "Minutes offline", "Raft in 10
 );
 
 it.each([
+  ["Minutes: Raft", true],
+  ["Failover: minutes, not hours", false],
+  ["Minutes #private", false],
+])("minutes may be written under “%s”: %s", (title, mayBe) => expect(opensMinutes(title)).toBe(mayBe));
+
+it.each([
   ['::: point p by="Member A" under=q', "::: point p under=q"],
   ["a|> :::: point p by=member|b", "a|> :::: point p|b"],
   ['::: point p by="guide dog"', "::: point p"],
   ['::: point p by="guide"', '::: point p by="guide"'],
   ["::: point p by=guide", "::: point p by=guide"],
+  [":::point p by=member", ":::point p"],
   ["Sort by=date", "Sort by=date"],
+  ["Write `::: point p by=you`", "Write `::: point p by=you`"],
 ])("without names, %j becomes %j", (markdown, kept) => expect(withoutNames(lines(markdown))).toBe(lines(kept)));
 
 it.each<[Audience | undefined, PrivateMaterial[], PrivateMaterial[]]>([

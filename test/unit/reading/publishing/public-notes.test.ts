@@ -1,10 +1,12 @@
 // A member's shared note must not carry a season's private text onto its website.
 import { expect, it } from "vitest";
 import type { Note } from "../../../../src/reading/model/note";
+import type { Session } from "../../../../src/reading/model/session";
 import { noteLinkLabel, withoutCopiedLabels } from "../../../../src/reading/publishing/note-link-labels";
 import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
 import { publicNotes } from "../../../../src/reading/publishing/public-notes";
-import { withheldTest } from "../../../../src/reading/publishing/withheld-passages";
+import { isAmidWithheldText, withheldIn, withheldTest } from "../../../../src/reading/publishing/withheld-passages";
+import { parse, sessionText } from "../session/session-text";
 
 const written = "Leases *expire* in time.\n\n- Is our [ledger](a.md) losing writes in time? #private\n\nClocks drift.";
 const known = { isWithheld: withheldTest(written, withoutPrivateText(written)), isPublished: () => false };
@@ -33,6 +35,7 @@ it.each([
 it.each([
   ["time", "expire in ", ". Is our"],
   ["Clocks drift", "time? #private ", "."],
+  ["Clocks drift", "losing writes in time?\n", "."],
 ])("a highlight on “%s” is published without the private text beside it", (exact, prefix, suffix) =>
   expect(publicNotes([on(exact, prefix, suffix)], known)).toEqual([on(exact)]),
 );
@@ -69,4 +72,32 @@ it.each([
 it("a note that another session has found to be on text that is gone stays withheld", () => {
   const notes = [true, undefined].map((isOnGoneText) => note(String(isOnGoneText), { isOnGoneText }));
   expect(publicNotes(notes, known)).toEqual([notes[1]]);
+});
+
+it("an answer to a group's question that is gone is withheld, but not an answer to a guide's", () => {
+  const notes = ["point:1", "check:1"].map((answers) => note("Who left?\n\nAnn.", { answers }));
+  expect(publicNotes(notes, { ...known, isGone: (passage) => passage === "Who left?" })).toEqual([notes[1]]);
+});
+
+it.each(["losing writes ", "One.\nTwo.\nlosing writes "])(
+  "public words at the end of a private line are amid private text, after %j",
+  (prefix) =>
+    expect(isAmidWithheldText({ exact: "in time", prefix, suffix: "", start: 0 }, known.isWithheld)).toBe(true),
+);
+
+it("a session's private text is recognised outside its body too", () => {
+  const { session } = parse(sessionText());
+  const text = "The harbour master is leaving";
+  const versions: Session[] = [
+    { ...session, points: session.points.map((point) => ({ ...point, text })) },
+    { ...session, recap: [text] },
+    { ...session, readings: session.readings.map((reading) => ({ ...reading, title: text })) },
+    session,
+  ];
+  expect(versions.map((each) => withheldIn({ ...each, publicVersion: session })(text))).toEqual([
+    true,
+    true,
+    true,
+    false,
+  ]);
 });

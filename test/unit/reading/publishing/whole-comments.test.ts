@@ -12,7 +12,7 @@ import {
   withoutComments,
 } from "../../../../src/reading/publishing/comments";
 import { makesNotePrivate } from "../../../../src/reading/publishing/privacy";
-import { findRanges } from "../../../../src/reading/publishing/private-ranges";
+import { endsInMarkingComment, findRanges } from "../../../../src/reading/publishing/private-ranges";
 import { publicQuestion } from "../../../../src/reading/publishing/public-question";
 import { lines } from "./public-words";
 
@@ -104,10 +104,12 @@ it("a citation ends at a comment, and then loses its picture, which may have bee
   const citations = [
     { ...plain, picture },
     { ...plain, picture, quotation: "a %% x", ...around("a %% x") },
+    { ...plain, picture, quotation: "%% x" },
   ];
   expect(citations.map(citationBeforeComment)).toEqual([
     { ...plain, picture },
     { ...plain, ...around("a") },
+    { ...plain, quotation: "" },
   ]);
 });
 
@@ -131,3 +133,12 @@ it.each([
 ])("in %j, the lines %j end a range that never started", (source, strays) =>
   expect(findRanges(source.split("|")).strayEnds).toEqual(strays),
 );
+
+it("a range with too few closing comments hides the rest of the text", () =>
+  expect(withoutComments("a <!-- private -->x<!-- private -->y<!-- /private --> z")).toBe("a"));
+
+it.each([
+  ["x <!-- private -->", true],
+  ["<!-- private -->", false],
+  ["a <!-- private -->x<!-- /private -->", false],
+])("the opening comment in %j counts as a tag: %s", (line, isTag) => expect(endsInMarkingComment(line)).toBe(isTag));

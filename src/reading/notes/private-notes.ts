@@ -109,7 +109,8 @@ function scopeAfter(part: Part, before: Scope, isClosedBelow: (opening: string) 
     const offset = lines.slice(0, block.start).join("\n").length;
     const isCommented = comments.some(({ from, to }) => from < offset && offset < to);
     const isDashed = isDashedHeading(block);
-    const mayEnd = !isNested && !isCommented && (section?.isDashed === true || !isDashed);
+    const isIndented = /^[ \t]/.test(lines[block.start] ?? "");
+    const mayEnd = !isNested && !isIndented && !isCommented && (section?.isDashed === true || !isDashed);
     if (section && block.level <= section.level && mayEnd) section = undefined;
     const last = opensWithTags(blocks[at + 1], lines) ? blocks[at + 1] : block;
     const above = blocks[at - 1];

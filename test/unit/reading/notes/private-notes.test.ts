@@ -43,6 +43,7 @@ it.each([
   ["@1|a|#private/start|```\nx\n```|@2|b", ["tag", "section"]],
   ["a|%% x %% <!-- @1|b -->|@2|c", ["comment", undefined]],
   ["a|## x|y: #private|  - @1|@2|b", ["section", undefined]],
+  ["## x #private|- a\n  @1\n  b|  ## y|  c|@2|d", ["section", "section"]],
   ["# T|%%|@1|a|@2|b|@3|c", ["comment", "comment", "comment"]],
   ["# T|<!-- Not yet:|@1|a|## x|@2|b", ["comment", "comment"]],
   ["@1|a|%%|@2|b|@3|c", [undefined, "comment", "comment"]],

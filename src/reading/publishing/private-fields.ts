@@ -25,7 +25,7 @@ export function withoutPrivateParts(source: string, also?: AlsoWithheld): string
 }
 
 export function privateReadingIds(yaml: string): readonly string[] {
-  if (!/private/i.test(yaml)) return [];
+  if (!/private/i.test(yaml) && !hasPrivateTag(yaml)) return [];
   const shown = readingIds(withoutPrivateFields(yaml));
   return readingIds(yaml).filter((id) => !shown.includes(id));
 }

@@ -155,10 +155,10 @@ it("a question or recap that goes to a chat names no private heading", () => {
   expect(minuteLines(`- ${text}`)).toEqual(["[section](session:s1)"]);
 });
 
-it("a private reading takes its sections, questions and groups with it", () => {
+it.each(["#private", "public:: false"])("a reading marked %s takes its sections, questions and groups", (tag) => {
   const fields = `readings:
   - { id: open, role: primary, kind: paper, title: Tides, authors: [] }
-  - { id: draft, role: primary, kind: paper, title: "qq #private", authors: [] }
+  - { id: draft, role: primary, kind: paper, title: "qq ${tag}", authors: [] }
 groups:
   - { id: g, title: qq, reading: draft }
 check:

@@ -36,6 +36,7 @@ describe.each([
       "[![a](1.png)](large.png)",
       "![a](1.png) ^id ",
       "[![a](1.png)][r]||[r]: large.png",
+      "![r]||[r]: 1.png",
     ],
     others: ["[[Home]]", "`code`", "[a](1.png)", "![a](1.png) shows it"],
   },

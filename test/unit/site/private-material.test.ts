@@ -128,6 +128,22 @@ describe("a shared note", () => {
     expect(site.content.notes.get("s1")?.map(({ askedBy }) => askedBy)).toEqual(askers);
   });
 
+  it("that only quotes a paper is published without a text of its own", async () => {
+    const site = await publish("publish: [notes]", {
+      [`${notesPath}.md`]: "## Note ^n-a\n\n> The sea\n>\n> — tides, p. 1\n",
+    });
+    expect(site.content.notes.get("s1")?.map(({ body, html }) => [body, html])).toEqual([["", undefined]]);
+  });
+
+  it("keeps its link to a heading that is published", async () => {
+    const body = "See [Oars and sails](session:s1#section-oars-and-sails).";
+    const site = await publish("publish: [notes]", {
+      "1-a.md": session(1, "## Oars and sails\n\nWords."),
+      [`${notesPath}.md`]: `## Note ^n-a\n\n${body}`,
+    });
+    expect(site.content.notes.get("s1")?.map((note) => note.body)).toEqual([body]);
+  });
+
   it("with the season's only call has that call listed as withheld", async () => {
     const site = await publish("publish: [notes]", { [`${notesPath}.md`]: `## Note ^n-a\n\nAt ${link}` });
     expect(site.disclosure().withheld).toEqual([expect.stringMatching(/^Call links/)]);

@@ -118,7 +118,7 @@ it.each([
   ["---\nprivate: true\n---\n", 0],
 ])("a doubtful tag in a page that starts with %j gives the organiser %i warnings", async (start, count) => {
   const { warnings } = await redact({ "rules.md": `${start}# A\n\nRent.\n\nDues.\n\n#private\n` });
-  expect(warnings.filter((warning) => warning.includes("The tag here"))).toHaveLength(count);
+  expect(warnings).toHaveLength(count);
 });
 
 it("a public site lacks the minutes in the season's own text", async () => {

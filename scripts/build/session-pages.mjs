@@ -50,11 +50,13 @@ function modulesOf(entryPoint, graph) {
 function chunkFor(users) {
   const pagesUsing = Object.keys(pages).filter((page) => users.includes(page));
   // The little that the website's script shares with the parts is not worth a request.
-  if (pagesUsing.join() === "site") return "reader,site";
+  if (pagesUsing.join() === "site") return "reader_site";
   // A guide's stage must not wait for the rest of the simulation's page.
-  if (users.join() === "site-lab,run-view") return "simulation page";
-  if (pagesUsing.length > 0) return pagesUsing.join();
-  return ["players", "stage"].find((part) => users.includes(part)) ?? "other parts";
+  if (users.join() === "site-lab,run-view") return "run";
+  if (pagesUsing.length > 0) return pagesUsing.join("_").replace("site-lab", "lab");
+  if (users.includes("players")) return "players";
+  // A run must not wait for the code that only a paper or a discussion needs.
+  return users.includes("stage") || users.includes("run-view") ? "stage" : "parts";
 }
 
 /**
@@ -103,7 +105,8 @@ function rolldownOptions({ entryPoints, outdir, minify, sourcemap, target, mainF
     checks: { pluginTimings: false },
     output: {
       dir: outdir,
-      chunkFileNames: "shared-[hash].js",
+      // The host preloads chunks by name (host/panels/session/page-modules.ts). Those of lazy imports have a hash.
+      chunkFileNames: ({ isDynamicEntry }) => (isDynamicEntry ? "shared-[hash].js" : "shared-[name].js"),
       hashCharacters: "base36",
       codeSplitting: isSplit && { includeDependenciesRecursively: false, groups: [shared.group] },
       minify,

@@ -14,13 +14,13 @@ interface PanelPage {
   readonly html: string;
   readonly opening?: WebviewDocument["opening"];
   readonly firstPaint?: string | undefined;
+  /** See `WebviewDocument`. */
+  readonly isPageHidden?: boolean;
   /** Identifies, within this workspace, the text whose notes the page shows. */
   readonly text?: string;
   readonly script: PageScript["runs"] | "none";
   /** The script, if it is not the app's own. */
   readonly entry?: "first-page";
-  /** See `WebviewDocument`. */
-  readonly companion?: string;
   /** The modules and style sheets that the script will need. */
   readonly preloads?: readonly string[];
   /** See `WebviewDocument`. */
@@ -78,8 +78,8 @@ export class PanelResources {
       modules: preloads(".js"),
       page: page.html,
       opening: page.opening,
-      companion: page.companion && file(page.companion),
       firstPaint: page.firstPaint,
+      isPageHidden: page.isPageHidden,
       hasCommandLinks: page.hasCommandLinks,
       ...(page.text === undefined ? {} : { text: page.text }),
       font: app === "reader" ? readingFont() : {},

@@ -13,8 +13,6 @@ export interface WebviewDocument {
   readonly script?: PageScript;
   /** Modules that the script imports, preloaded in parallel with it. */
   readonly modules?: readonly string[];
-  /** A module that the script will import. Unlike a preloaded one, it is fetched together with its own imports. */
-  readonly companion?: string | undefined;
   readonly page: string;
   /**
    * The scene or the entry to scroll to, if the script runs after the first paint. With `hasRun`, the page is laid out
@@ -23,6 +21,8 @@ export interface WebviewDocument {
   readonly opening?: { readonly id: string; readonly hasRun: boolean } | undefined;
   /** A static copy of what the script will render first. It covers the page until the script takes over. */
   readonly firstPaint?: string | undefined;
+  /** Keeps the page out of layout for as long as the first paint covers it. */
+  readonly isPageHidden?: boolean | undefined;
   /** Identifies the displayed text. The page uses it as the key for its browser storage. */
   readonly text?: string;
   readonly font?: ReadingFont;
@@ -51,6 +51,7 @@ export function renderWebviewDocument(page: WebviewDocument): string {
   const firstFrame =
     `class="first-frame${opening?.hasRun ? " with-pane with-run" : ""}"` +
     (opening ? ` data-opens-at="${escapeHtml(opening.id)}"` : "");
+  const hidePage = page.isPageHidden ? `<style nonce="${nonce}">#page { display: none; }</style>` : "";
   return `<!DOCTYPE html>
 <html lang="en">
 <head>
@@ -65,7 +66,7 @@ ${page.styles.map((href) => `<link rel="stylesheet" href="${escapeHtml(href)}">`
 </head>
 <body${script?.runs === "after paint" ? ` ${firstFrame} hidden` : ""}${page.text === undefined ? "" : ` data-text="${escapeHtml(page.text)}"`}>
 <main id="page">${page.page}</main>
-${page.firstPaint ? `<div id="first-paint">${page.firstPaint}</div><script nonce="${nonce}">${holdClicksScript}</script>` : ""}
+${page.firstPaint ? `<div id="first-paint">${page.firstPaint}${hidePage}</div><script nonce="${nonce}">${holdClicksScript}</script>` : ""}
 ${script === undefined ? "" : scriptElements(script, page)}
 </body>
 </html>`;
@@ -148,11 +149,9 @@ const distantBlocks = [
 ].join();
 
 /** Returns the elements that load the page's script and its modules, either immediately or after the first paint. */
-function scriptElements({ href, runs }: PageScript, { modules = [], companion, nonce }: WebviewDocument): string {
+function scriptElements({ href, runs }: PageScript, { modules = [], nonce }: WebviewDocument): string {
   const elements = [
-    ...[href, ...(companion ? [companion] : [])].map(
-      (module) => `<script type="module" nonce="${nonce}" src="${escapeHtml(module)}"></script>`,
-    ),
+    `<script type="module" nonce="${nonce}" src="${escapeHtml(href)}"></script>`,
     ...modules.map((module) => `<link rel="modulepreload" nonce="${nonce}" href="${escapeHtml(module)}">`),
   ].join("");
   if (runs === "first") return elements;

@@ -3,6 +3,7 @@ import { describe, expect, it } from "vitest";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtInLabs } from "../../../src/host/library/simulations/known-labs";
+import { paperModules, runModules, sessionModules } from "../../../src/host/panels/session/page-modules";
 import { labs, studies } from "../../../src/labs/index";
 import { gzippedSize, lazyFiles, projectRoot, withImports } from "./shipped-files";
 
@@ -57,6 +58,16 @@ it("a session's script is at most 5 files, and a paper adds at most 6, because t
   );
   expect(session).toBeLessThanOrEqual(5);
   expect(paper).toBeLessThanOrEqual(11);
+});
+
+it.each([
+  ["a guide", [], []],
+  ["a run", runModules("paxos"), ["run-view.js", "engine.js", "labs/paxos.js"]],
+  ["a paper", paperModules, ["read-it.js", "paper.js", "pdf-worker-source.js"]],
+])("a tab that opens on %s preloads exactly the files that it will import", (_, modules, lazyImports) => {
+  const pathOf = (name: string): string => `dist/webview/${name}`;
+  const imported = ["reader.js", ...lazyImports].map(pathOf).flatMap(withImports);
+  expect(new Set(["reader.js", ...sessionModules, ...modules].map(pathOf))).toEqual(new Set(imported));
 });
 
 it("the editor's simulation page is one file, so that it loads in a single round of requests", () => {

@@ -44,18 +44,11 @@ import type { PaperDependencies, SessionTab } from "../paper/served-paper";
 import { uniqueBy } from "../../../base/maps";
 import { executeCommand } from "../../platform/commands";
 import { isText } from "../../../reading/model/reading-kind";
-import { builtInLabs } from "../../library/simulations/known-labs";
 import { placeAfterMove } from "../../library/reading-state";
+import { paperModules, pdfModules, runModules, sessionModules } from "./page-modules";
 
 /** How long to wait for a page to become ready. */
 const readyTimeoutMs = 20_000;
-const pdfModules = ["pdf-worker-source.js", "pdf-library.js"];
-
-/** Returns the files that hold a simulation's code. A workspace simulation's comes from the host. */
-function modulesOfLab(id: string): readonly string[] {
-  const lab = builtInLabs.find((each) => each.id === id);
-  return [...(lab?.kind === "study" ? [] : ["engine.js"]), ...(lab ? [`labs/${id}.js`] : [])];
-}
 
 /** Whether a session is a paper of the reader's own without a guide, which opens on its pages. */
 export const opensOnPages = ({ origin, session }: SessionEntry): boolean =>
@@ -311,19 +304,20 @@ export class ReaderPanel {
     const run = opening?.kind === "entry" ? opening : undefined;
     const isOpen = (progress.isOpen && !opening) || this.#shownReading !== undefined;
     const html = this.#page(progress);
+    const isOnPdf = this.#entry.pdf !== undefined && this.#shownReading !== undefined;
     const drawsPdfFirst = this.#shownReading !== undefined && opensOnPages(this.#entry);
     this.panel.webview.html = this.#dependencies.resources.document(this.panel.webview, "reader", {
       title: tabTitle(this.#entry),
       html,
-      firstPaint:
-        this.#entry.pdf && this.#shownReading !== undefined
-          ? '<div class="path open first-page"></div>'
-          : prerenderBar(this.#entry.session, { ...progress, isOpen }) + (run?.poster ?? ""),
+      firstPaint: isOnPdf
+        ? '<div class="path open first-page"></div>'
+        : prerenderBar(this.#entry.session, { ...progress, isOpen }) + (run?.poster ?? ""),
+      isPageHidden: isOnPdf,
       text: pageDraftsKey(this.#entry),
       script: isOpen ? "first" : script,
       opening: opening && { id: opening.id, hasRun: run !== undefined },
-      ...(run && { companion: "run-view.js", preloads: modulesOfLab(run.lab) }),
-      ...(this.#shownReading !== undefined && { preloads: [...pdfModules, "paper.js", "read-it.js", "paper.css"] }),
+      preloads: [...sessionModules, ...(run ? runModules(run.lab) : [])],
+      ...(this.#shownReading !== undefined && { preloads: [...sessionModules, ...paperModules, "paper.css"] }),
       ...(drawsPdfFirst && { entry: "first-page", preloads: [...pdfModules, "paper.css"] }),
     });
     return { kind: "page", drawsPdfFirst, progress, html, isStale: false };

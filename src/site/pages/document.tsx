@@ -12,6 +12,7 @@ export interface SitePage {
   readonly description?: string | undefined;
   readonly data: SiteData;
   readonly main: ComponentChildren;
+  readonly bodyClass?: string | undefined;
   /** The entry of the site bar that the page belongs to. */
   readonly section?: "Schedule" | "Guides" | "Simulations";
   /** The simulation whose poster illustrates links to the page. */
@@ -60,7 +61,7 @@ export function renderDocument(site: SiteContent, brand: Brand, path: string, pa
   const document = (
     <html lang="en">
       <Head {...props} />
-      <body data-page={data.page}>
+      <body data-page={data.page} class={page.bodyClass}>
         <Bar {...props} />
         <main id="page">{page.main}</main>
         {data.page !== "simulation" && (

@@ -228,3 +228,13 @@ test("the picture stays while a note is written, and going to the note brings it
   await call("showNote", { id: id! });
   await untilStaged(page, "Tokyo learns geography");
 });
+
+test("the player is fetched as soon as a picture offers its controls", async () => {
+  const fetched: string[] = [];
+  const { page } = await openSession(session, {
+    viewport,
+    prepare: async (loading) => void loading.on("request", (request) => fetched.push(request.url())),
+  });
+  await page.getByRole("button", { name: "Take the controls" }).waitFor();
+  await expect.poll(() => fetched.filter((url) => url.endsWith("/run-view.js"))).toHaveLength(1);
+});

@@ -30,3 +30,8 @@ it("no selector styles arbitrary elements within a `:has()`", () => {
     matching(/:has\(.* (\*\)?|:where\(:not\(:first-child\)\))$/).filter((each) => !/:has\([^()]*\*\)$/.test(each)),
   ).toEqual([]);
 });
+
+it("no `:has()` is anchored on the root or the body, which every change to the page would then restyle", () => {
+  expect(matching(/^body\b/)).not.toEqual([]);
+  expect(matching(/(^|[ (])(html|body|:root)(?![\w-])(\S|, )*:has\(/)).toEqual([]);
+});

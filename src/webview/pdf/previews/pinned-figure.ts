@@ -13,11 +13,15 @@ export function pinFigure(name: string, image: HTMLCanvasElement, unpinned: () =
   unpinFigure();
   const dock = htmlElement("aside", { className: "pinned-figure", tabIndex: 0, ariaLabel: `${name}, pinned` });
   const unpin = (): void => {
-    dock.remove();
+    unpinFigure();
     unpinned();
   };
   dock.append(header(name, quietButton("Unpin", unpin)), image);
   document.body.append(dock);
+  document.body.classList.add("with-pinned-figure");
 }
 
-export const unpinFigure = (): void => document.querySelector(".pinned-figure")?.remove();
+export function unpinFigure(): void {
+  document.querySelector(".pinned-figure")?.remove();
+  document.body.classList.remove("with-pinned-figure");
+}

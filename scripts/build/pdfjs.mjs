@@ -20,6 +20,8 @@ const pageParts = [/\.pdfViewer/, /\.textLayer/, /\.annotationLayer/, /^\[data-m
 const editorParts = /Editor|editToolbar|CommentButton|PresentationMode/;
 /** pdf.js takes the background from a page that has a canvas, but ours may be wider than that, or have gaps. */
 const drawnPage = /:has\(> \.canvasWrapper/;
+/** pdf.js gives every word a style for its selection, which paper.css lets them inherit instead. */
+const selectedText = /::(-moz-)?selection/;
 
 /**
  * Leaves out the nine tenths of pdf.js's style sheet that belong to its editors, dialogs, sidebars and XFA forms. They
@@ -52,7 +54,7 @@ function prune(container) {
 function pageRules(css) {
   const sheet = parse(css);
   prune(sheet);
-  sheet.walkRules(drawnPage, (rule) => void rule.remove());
+  for (const unwanted of [drawnPage, selectedText]) sheet.walkRules(unwanted, (rule) => void rule.remove());
   const missing = [/^:root$/, ...pageParts].find((part) => !sheet.some(({ selector = "" }) => part.test(selector)));
   if (missing) throw new Error(`pdf.js's style sheet no longer has a rule for ${missing}. Update pageParts.`);
   return sheet.toString();

@@ -123,3 +123,9 @@ export function dragOverIntroduction() {
     text: lines.map(({ textContent }) => textContent).join(""),
   };
 }
+
+/** Runs in the page. Describes a selected word, whose invisible letters must stay so, under a see-through tint. */
+export function selectionStyle() {
+  const { color, backgroundColor } = getComputedStyle(document.querySelector(".textLayer span[style]")!, "::selection");
+  return { isTextHidden: color === "rgba(0, 0, 0, 0)", isTinted: /0\.\d+\)$/.test(backgroundColor) };
+}

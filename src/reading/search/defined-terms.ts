@@ -1,5 +1,5 @@
 // Finds the terms that a paper coins and keeps using, and the paper's own words on a well-known idea.
-import { addToGroup, memoize, uniqueBy } from "../../base/maps";
+import { addToGroup, uniqueBy } from "../../base/maps";
 import { lettersAndDigits } from "../../base/text";
 import type { FoundIdea } from "../ideas/find-ideas";
 import type { Idea } from "../ideas/idea";
@@ -28,12 +28,14 @@ const coined = new RegExp(String.raw`[“"](${termWords})[.,]?[”"]|${naming}($
 const functionWord =
   /^(?:an[dy]|not|all|the|only|both|each|every|same|before|after|must|may|can|should|does|are|one|two|first|some|more|less|most|with|without|never|always|for|from|that|this|then|which|when|why|how|what|per|via|etc)\b|\b(?:of|the|and|to|in|is|al)$/i;
 
-export const findDefinedTerms = memoize((paper: PaperText): readonly DefinedTerm[] => {
+/** Yields between its passes over the text, because a book's terms take too long for one task. */
+export function* findDefinedTerms(paper: PaperText): Generator<void, readonly DefinedTerm[]> {
   const body = readBody(paper);
   const sentences = readSentences(paper);
   const candidates = [...sentences.flatMap(coinedIn), ...emphasisedIn(paper)].filter(
     (each) => !functionWord.test(each),
   );
+  yield;
   const finder = new PhraseFinder(uniqueBy(candidates, keyOf).map(singular));
   const uses = new Map<string, number[]>();
   for (const { text, paragraph, offset } of sentences)
@@ -45,13 +47,15 @@ export const findDefinedTerms = memoize((paper: PaperText): readonly DefinedTerm
     .filter(({ term, uses: lines }) => lines.length >= usesMin && !title.some((line) => line.includes(singular(term))))
     .toSorted((one, other) => other.uses.length - one.uses.length)
     .slice(0, candidatesMax);
-  const defined = terms.flatMap((each) => {
+  const defined: DefinedTerm[] = [];
+  for (const each of terms) {
+    yield;
     const found = quotedDefinition(paper, each.term);
     // A word that has been used freely for pages is an everyday one, and the emphasis on it is only stress.
     const earlierUses = each.uses.filter((line) => line < (found?.line ?? 0)).length;
     const isNew = earlierUses <= Math.max(2, each.uses.length / 4);
-    return found && isNew && isNameIn(found.text, each.term) ? [{ ...each, ...found }] : [];
-  });
+    if (found && isNew && isNameIn(found.text, each.term)) defined.push({ ...each, ...found });
+  }
   // Of "cooling" and "cooling stage", which one sentence defines, the longer is the term.
   const isPartOf = (part: DefinedTerm, whole: DefinedTerm): boolean =>
     part !== whole && part.text === whole.text && keyOf(whole.term).includes(keyOf(part.term));
@@ -59,7 +63,7 @@ export const findDefinedTerms = memoize((paper: PaperText): readonly DefinedTerm
     defined.filter((each) => !defined.some((other) => isPartOf(each, other))),
     ({ text }) => text,
   );
-});
+}
 
 const keyOf = (term: string): string => lettersAndDigits(singular(term));
 

@@ -3,6 +3,7 @@ import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { fingerprintOfBytes } from "../../reading/papers/fingerprint";
 import { inferPageLabels } from "../../reading/papers/page-labels";
 import { PassageFinder } from "../../reading/papers/passages";
+import { findDefinedTerms } from "../../reading/search/defined-terms";
 import { ignoring } from "../../wire/failures";
 import { locateMentions } from "./mention-marks";
 import { readEmbeddedAnnotations } from "./notes/embedded-annotations";
@@ -12,14 +13,15 @@ import { locateChapter } from "./open-chapter";
 import { findAssumedIdeas } from "./paper-ideas";
 import { openPdf } from "./pdf";
 import { LocationResolver } from "./location-resolver";
-import { extractPaperIdentity, shownSearchablePages } from "./extract-text";
+import { extractPaperIdentity, shownSearchablePages, waitUntilIdle } from "./extract-text";
 import { measurePaper } from "../../reading/papers/page-geometry";
 import { readInternalLinks } from "./read-links";
 import { locateRules } from "./rules/located-rules";
 import type { OpenPaper } from "./paper-actions";
 import { announceFailure } from "../ui/status";
 import type { PaperElements } from "./paper-elements";
-import { type PaperViewer, untilPainted } from "./viewer";
+import { untilPainted } from "./pages-in-view";
+import type { PaperViewer } from "./viewer";
 
 /** A document that was opened and drawn before the session's page loaded. */
 export interface FirstPage {
@@ -118,6 +120,21 @@ export async function openPaper(
   dispatch({ kind: "extracted", data: { mentioned, embedded, importable: notes.notImported(embedded) } });
   const links = await unlessClosed(readInternalLinks(pdf, text));
   if (links.length > 0) dispatch({ kind: "extracted", data: { links } });
+  dispatch({ kind: "extracted", data: { terms: await unlessClosed(finishWhileIdle(findDefinedTerms(text))) } });
+}
+
+/** The time after which background work lets the page handle input, in milliseconds. */
+const sliceMs = 20;
+
+/** Runs a generator to its end while the page is idle. */
+async function finishWhileIdle<Result>(work: Generator<void, Result>): Promise<Result> {
+  for (;;) {
+    await waitUntilIdle();
+    for (const end = performance.now() + sliceMs; performance.now() < end;) {
+      const step = work.next();
+      if (step.done) return step.value;
+    }
+  }
 }
 
 /** Tries the password that last opened the file, and then asks the reader. */

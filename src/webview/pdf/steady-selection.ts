@@ -3,14 +3,21 @@
 // leaves them.
 type Caret = readonly [node: Node, offset: number];
 
+/** A point of the window. `target` is the element there, if an event has already found it. */
+interface Pointer {
+  readonly x: number;
+  readonly y: number;
+  readonly target?: EventTarget | null;
+}
+
 const spanSelector = ".textLayer span:not(.markedContent, .left-out)";
 const paperSelector = ".pdfViewer, .page, .textLayer, .textLayer *, .canvasWrapper, .canvasWrapper *";
 
 export function steadySelection(pages: HTMLElement): void {
-  let drag: { readonly anchor: Caret; x: number; y: number; focus?: Caret | undefined } | undefined;
+  let drag: (Pointer & { readonly anchor: Caret; focus?: Caret | undefined }) | undefined;
   const correct = (): void => {
     const selection = getSelection();
-    const focus = drag && (drag.focus ??= caretNear(pages, drag.x, drag.y, reachFrom(drag.anchor)) ?? drag.anchor);
+    const focus = drag && (drag.focus ??= caretNear(pages, drag, reachFrom(drag.anchor)) ?? drag.anchor);
     if (!drag || !selection || !focus) return;
     if (
       selection.anchorNode !== drag.anchor[0] ||
@@ -22,14 +29,16 @@ export function steadySelection(pages: HTMLElement): void {
   pages.addEventListener("mousedown", ({ clientX: x, clientY: y, detail, shiftKey, button, target }) => {
     const isPlain = button === 0 && detail === 1 && !shiftKey;
     const isOnPaper = target instanceof Element && target.matches(paperSelector);
-    const anchor = isPlain && isOnPaper ? caretNear(pages, x, y) : undefined;
+    const anchor = isPlain && isOnPaper ? caretNear(pages, { x, y, target }) : undefined;
     drag = anchor && { anchor, x, y };
   });
-  document.addEventListener("mousemove", ({ clientX: x, clientY: y, buttons }) => {
-    drag = drag && buttons === 1 ? { anchor: drag.anchor, x, y } : undefined;
+  document.addEventListener("mousemove", ({ clientX: x, clientY: y, buttons, target }) => {
+    drag = drag && buttons === 1 ? { anchor: drag.anchor, x, y, target } : undefined;
     correct();
   });
-  pages.addEventListener("scroll", () => void (drag &&= { ...drag, focus: undefined }), { passive: true });
+  pages.addEventListener("scroll", () => void (drag &&= { anchor: drag.anchor, x: drag.x, y: drag.y }), {
+    passive: true,
+  });
   document.addEventListener("selectionchange", correct);
   document.addEventListener("selectionchange", () => {
     const { anchorNode, focusNode } = getSelection() ?? {};
@@ -74,11 +83,10 @@ function reachFrom([anchor]: Caret): (span: Element) => boolean {
 /** Returns the caret at a point of the window or, on blank paper, at the nearer end of the nearest text. */
 function caretNear(
   pages: HTMLElement,
-  x: number,
-  y: number,
+  { x, y, target = document.elementFromPoint(x, y) }: Pointer,
   isAllowed: (span: Element) => boolean = () => true,
 ): Caret | undefined {
-  const under = document.elementFromPoint(x, y)?.closest(spanSelector);
+  const under = target instanceof Element ? target.closest(spanSelector) : null;
   const caret = under && isAllowed(under) ? document.caretRangeFromPoint(x, y) : null;
   if (caret?.startContainer instanceof Text) return [caret.startContainer, caret.startOffset];
   const page = nearest([...pages.querySelectorAll(".page:has(.textLayer)")], byLine(x, y));

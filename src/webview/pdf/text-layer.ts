@@ -1,4 +1,6 @@
 // Adapts pdf.js's layer of invisible, selectable text, whose styling and layout cost more than drawing the page does.
+import { AbortException } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { htmlElement } from "../platform/html-element";
 import type { PageView } from "./page-view";
 
 /** The pixels per PDF unit at which all text is laid out, as in paper.css. `moveLayers` scales the result. */
@@ -7,19 +9,39 @@ export const textScale = 2;
 const adapted = new WeakSet<object>();
 const linked = new WeakSet<object>();
 
-/** Call this before a page's text is rendered. */
-export function adaptTextLayer({ textLayer, viewport }: PageView): void {
+/** Call this before a page's text is rendered. The text then waits for `untilFree`. */
+export function adaptTextLayer(view: PageView, untilFree: () => Promise<void>): void {
+  const { textLayer, viewport } = view;
   if (!textLayer || adapted.has(textLayer)) return;
   adapted.add(textLayer);
+  checkSelectionStyle();
+  view.div.classList.add("with-text");
   // At each change of scale, pdf.js would hide the text and lay it all out again.
   const render = textLayer.render.bind(textLayer);
-  textLayer.render = () => render({ viewport: viewport.clone({ scale: textScale }) });
+  textLayer.render = async () => {
+    await untilFree();
+    if (view.textLayer !== textLayer) throw new AbortException("The page has been discarded.");
+    return render({ viewport: viewport.clone({ scale: textScale }) });
+  };
   textLayer.hide = () => {};
   // See `linkAnnotationsToText`.
   if (textLayer.accessibilityManager) textLayer.accessibilityManager.enable = () => {};
   // The pages are one tab stop together.
   textLayer.div.removeAttribute("tabindex");
   skipIdleResets(textLayer.div);
+}
+
+let hasCheckedSelection = false;
+
+/** Marks the document if words do not inherit their layer's `::selection`, as in Firefox and Safari. */
+function checkSelectionStyle(): void {
+  if (hasCheckedSelection) return;
+  hasCheckedSelection = true;
+  const word = htmlElement("span", {});
+  const layer = document.body.appendChild(htmlElement("div", { className: "textLayer" }, word));
+  const [own, inherited] = [layer, word].map((each) => getComputedStyle(each, "::selection").backgroundColor);
+  layer.remove();
+  document.documentElement.classList.toggle("no-selection-inheritance", own !== inherited);
 }
 
 /**

@@ -1,12 +1,13 @@
 // The work that a jump, a scroll and a change of size leave until later, or leave out.
-import type { Locator } from "playwright-core";
+import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { longIsland } from "../../papers/island";
 import { makePdf } from "../../papers/make-pdf";
 import { journal, setPaper } from "../../papers/set-paper";
+import { slipway } from "../../papers/slipway";
 import { noteOf } from "../lighthouse";
-import { besideText, sheet, textIsRead } from "../paper-parts";
-import { openPaper, openReadIt, sessionFrom } from "../session-page";
+import { besideText, finishedText, line, selectionStyle, sheet, textIsRead } from "../paper-parts";
+import { openPaper, openReadIt, openWholePages, sessionFrom } from "../session-page";
 
 const blocks = [...longIsland(140), { kind: "heading", text: "9 Last Words" } as const, ...longIsland(8)];
 const pdf = makePdf(setPaper(blocks, journal), journal);
@@ -91,4 +92,61 @@ test("after a jump to a section, its scene waits for the page", async () => {
   await besideText(page).getByText("Now there are many.").waitFor();
   await besideText(page).locator(".beside-picture svg").first().waitFor();
   expect(await page.locator("body").getAttribute("data-at-scene")).toBe("drawn");
+});
+
+/** Holds back the drawing of one page from now on. Returns the function that lets it through. */
+async function holdPage(page: Page, number: number): Promise<() => Promise<void>> {
+  const release = await page.evaluateHandle((held) => {
+    const post = Object.getOwnPropertyDescriptor(Worker.prototype, "postMessage")?.value as () => void;
+    const { promise, resolve } = Promise.withResolvers<void>();
+    Worker.prototype.postMessage = function (this: Worker, ...args: [{ readonly job?: { readonly page: number } }]) {
+      if (args[0].job?.page === held) void promise.then(() => Reflect.apply(post, this, args));
+      else Reflect.apply(post, this, args);
+    };
+    return resolve;
+  }, number);
+  return () => release.evaluate((resolve) => resolve());
+}
+
+test("a page's text waits for the other page in view, but not for ever", async () => {
+  const { page, editor } = await openWholePages(pdf, { viewport: { width: 700, height: 700 } });
+  await textIsRead(page);
+  await editor.settled();
+  await holdPage(page, 7);
+  const waitedMs = await sheet(page, 6).evaluate(async (own) => {
+    const timeOf = async (selector: string): Promise<number> => {
+      while (!own.querySelector(selector)) await new Promise(requestAnimationFrame);
+      return performance.now();
+    };
+    own.scrollIntoView();
+    own.closest(".sheets")!.scrollBy(0, own.clientHeight - 450);
+    const drawn = await timeOf("canvas");
+    return (await timeOf(".endOfContent")) - drawn;
+  });
+  expect(waitedMs).toBeGreaterThan(300);
+  expect(await sheet(page, 7).locator("canvas").count()).toBe(0);
+});
+
+test("the pane keeps what it cites until the pages are drawn", async () => {
+  const { page, editor } = await openPaper(slipway(40), { viewport: { width: 1010, height: 672 } });
+  await textIsRead(page);
+  await line(page, "three stages").evaluate((own) => own.scrollIntoView({ block: "center" }));
+  const figure = besideText(page).getByRole("figure", { name: "Figure 1" });
+  await figure.waitFor();
+  await editor.settled();
+  const last = await page.locator(".pdfViewer .page").count();
+  expect(await sheet(page, last).locator("canvas").count()).toBe(0);
+  const release = await holdPage(page, last);
+  await page.locator(".sheets").evaluate((own) => own.scrollTo(0, own.scrollHeight));
+  await page.waitForTimeout(700);
+  expect(await figure.count()).toBe(1);
+  await release();
+  await figure.waitFor({ state: "detached" });
+});
+
+test("words inherit the style of their selection, instead of each matching a rule", async () => {
+  const { page } = await openPaper(pdf);
+  await page.locator(finishedText).first().waitFor();
+  expect(await page.evaluate(selectionStyle)).toEqual({ isTextHidden: true, isTinted: true });
+  expect(await page.locator(".no-selection-inheritance").count()).toBe(0);
 });

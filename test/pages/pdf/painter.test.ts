@@ -71,3 +71,24 @@ test("a page that needs a filter is drawn by the page itself, and can still be c
   expect(await isStream(page)).toBe(true);
   expect(await line(page, "Introduction").isVisible()).toBe(true);
 });
+
+test("a page's text does not wait for the next page, which takes long to draw", async () => {
+  const strokes = Array.from({ length: 40_000 }, (_, at) => `${at % 2} G ${at % 600} 20 m ${at % 600} 22 l S`);
+  const pages = setPaper(longIsland(60), journal).slice(0, 2);
+  const pdf = makePdf(pages, { ...journal, raw: { operators: strokes.join(" "), fonts: {} } });
+  const { page } = await openWholePages(pdf, {
+    prepare: (loading) =>
+      loading.addInitScript(() => {
+        localStorage.setItem("idsrg one column", "false");
+        new MutationObserver(() => {
+          if (document.querySelector(".endOfContent"))
+            document.body.dataset["drawnAtText"] ??= String(
+              document.querySelectorAll(".canvasWrapper > canvas").length,
+            );
+        }).observe(document, { childList: true, subtree: true });
+      }),
+  });
+  await sheet(page, 2).locator(".canvasWrapper > canvas").waitFor({ state: "attached" });
+  await sheet(page, 1).locator(".endOfContent").waitFor({ state: "attached" });
+  expect(await page.locator("body").getAttribute("data-drawn-at-text")).toBe("1");
+});

@@ -12,7 +12,7 @@ import { step } from "../../editor/step";
 import { WAIT_MS } from "../../editor/timeouts";
 import { textOf } from "../../papers/read-pdf";
 import { siteProject } from "../../site-project";
-import { dragOverIntroduction, finishedText, printed } from "../paper-parts";
+import { dragOverIntroduction, finishedText, printed, selectionStyle } from "../paper-parts";
 
 test.runIf(isFirefoxAvailable())("in Firefox, a member reads, plays, annotates, leads and prints", async () => {
   const project = siteProject();
@@ -70,6 +70,7 @@ test.runIf(isFirefoxAvailable())("in Firefox, a member reads, plays, annotates, 
     await page.mouse.move(to.x, to.y, { steps: 4 });
     await page.mouse.up();
     expect(await page.evaluate(() => getSelection()?.getRangeAt(0).toString())).toBe(text);
+    expect(await page.evaluate(selectionStyle)).toEqual({ isTextHidden: true, isTinted: true });
     await press(/^Note$/);
     await shown(".note-editor textarea").wait();
     await page.keyboard.type("Why here?");

@@ -9,7 +9,7 @@ import { WAIT_MS } from "../../editor/timeouts";
 import { step } from "../../editor/step";
 import { isWebKitAvailable, openWebKit, type WebKitPage } from "../../editor/webkit";
 import { siteProject } from "../../site-project";
-import { dragOverIntroduction, printed } from "../paper-parts";
+import { dragOverIntroduction, printed, selectionStyle } from "../paper-parts";
 import { lampSession } from "./site-parts";
 
 /** Runs in the page. */
@@ -132,6 +132,7 @@ describe.runIf(isWebKitAvailable())("in WebKit", () => {
         await page.waitFor("//*[@class='slices']");
         const { from, to, text } = await page.evaluate(dragOverIntroduction);
         await page.drag(from, to);
+        expect(await page.evaluate(selectionStyle)).toEqual({ isTextHidden: true, isTinted: true });
         await page.click("//button[.='Highlight']");
         await expect.poll(marked, { timeout: WAIT_MS }).toBe(text);
         await page.goto(`${address}?again#/read/raft`);

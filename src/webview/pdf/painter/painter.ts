@@ -4,10 +4,12 @@ import { inkBoxes, inkCounts, shadesOf } from "../../../reading/papers/ink";
 import type { PainterAnswer, PainterRequest, PaintJob } from "./messages";
 import { shareDocument } from "./shared-document";
 
-let filtersWanted = 0;
+/** The job whose operations are being executed. */
+let drawing: PaintJob | undefined;
+const needingFilters = new WeakSet<PaintJob>();
 
 function wantFilter(): string {
-  filtersWanted++;
+  if (drawing) needingFilters.add(drawing);
   return "none";
 }
 
@@ -50,7 +52,6 @@ export function startPainter(): void {
     if (!tasks.has(id)) return;
     const canvas = new OffscreenCanvas(width, height);
     const ownCanvases = new Map();
-    const filtersBefore = filtersWanted;
     const task = page.render({
       ...job.options,
       canvas: canvas as unknown as HTMLCanvasElement,
@@ -58,8 +59,16 @@ export function startPainter(): void {
       ...(job.isForViewer && { annotationCanvasMap: ownCanvases }),
     });
     tasks.set(id, task);
+    // pdf.js pauses every 15 ms. A page that takes seconds must not hold up the text, or the page that is now in view.
+    task.onContinue = (resume: () => void): void => {
+      const draw = (): void => {
+        drawing = job;
+        resume();
+      };
+      void scheduler.postTask(draw, { priority: id === Math.max(...tasks.keys()) ? "user-visible" : "background" });
+    };
     await task.promise;
-    if (filtersWanted > filtersBefore || ownCanvases.size > 0) return answer({ painter: "declined", id });
+    if (needingFilters.has(job) || ownCanvases.size > 0) return answer({ painter: "declined", id });
     const pixels = inkDensity && canvas.getContext("2d")?.getImageData(0, 0, width, height);
     const bitmap = canvas.transferToImageBitmap();
     const widths = glyphWidthsOn(page);

@@ -8,11 +8,11 @@ import type { PaperController } from "../../pdf/paper-controller";
  */
 export function useAwaitsPages({ viewer, state }: PaperController, step: string, passage: string): boolean {
   // The pages have yet to move to a step that was chosen elsewhere.
-  const wait = useMemo(() => (state.step === step && viewer.isSharp ? undefined : {}), [passage]);
+  const wait = useMemo(() => (state.step === step && viewer.inView.areSharp ? undefined : {}), [passage]);
   const [ended, end] = useState<object>();
   useLayoutEffect(() => {
     let isCurrent = true;
-    if (wait) void viewer.untilSharp().then(() => isCurrent && end(wait));
+    if (wait) void viewer.inView.untilSharp().then(() => isCurrent && end(wait));
     return () => void (isCurrent = false);
   }, [wait]);
   return wait !== undefined && wait !== ended;

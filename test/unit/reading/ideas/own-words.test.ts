@@ -3,6 +3,7 @@ import { expect, it } from "vitest";
 import { findClaims } from "../../../../src/reading/ideas/claims";
 import { findIdeas } from "../../../../src/reading/ideas/find-ideas";
 import { keyIdeasOf } from "../../../../src/reading/ideas/place-ideas";
+import type { PaperText } from "../../../../src/reading/papers/paper-text";
 import { findDefinedTerms, ownWordsOn, termsUsedIn } from "../../../../src/reading/search/defined-terms";
 import { textOf } from "../../../papers/read-pdf";
 import { fillers, heading, paperOf, text } from "../../../papers/relay";
@@ -22,6 +23,14 @@ const paperWith = (abstract: string, sentences: readonly string[], title = "Rela
   );
 const times = (count: number, sentence: string): readonly string[] => Array<string>(count).fill(sentence);
 const plain = "Moving data between the servers of a cluster is slow.";
+
+function termsOf(paper: PaperText) {
+  const search = findDefinedTerms(paper);
+  for (;;) {
+    const step = search.next();
+    if (step.done) return step.value;
+  }
+}
 
 it("quotes what a paper presents, how it works and what it achieves, each with its line", async () => {
   const claims = [
@@ -46,7 +55,7 @@ it("recalls a coined term where it is used, but not a word in scare quotes", asy
     'We compare the store with a "raw" disk in each region.',
     ...times(4, "A client asks the Lookup Master before it writes to the raw disk."),
   ]);
-  const terms = findDefinedTerms(paper);
+  const terms = termsOf(paper);
   expect(terms).toMatchObject([{ term: "Lookup Master", text: definition }]);
   const { line, uses } = terms[0]!;
   expect([termsUsedIn(terms, uses.slice(-1)), termsUsedIn(terms, [line, ...uses])]).toEqual([terms, []]);
@@ -58,7 +67,7 @@ it.each([
   ['The store divides each of its tables into "tablets."', "tablets", ["tablets"]],
 ])("recalls a quoted word that ends a sentence only if it is a noun: %s", async (sentence, word, expected) => {
   const paper = await paperWith(plain, [sentence, ...times(4, `A client of the store waits for the ${word} again.`)]);
-  expect(findDefinedTerms(paper).map(({ term }) => term)).toEqual(expected);
+  expect(termsOf(paper).map(({ term }) => term)).toEqual(expected);
 });
 
 it("does not end a quotation at an abbreviation", async () => {
@@ -71,7 +80,7 @@ it("does not recall a definition that has run together with code", async () => {
     "PROCEDURE[file: ID] each region has an index called the Lookup Master, which maps a key to its home.",
     ...times(4, "A client asks the Lookup Master before it writes to the disk."),
   ]);
-  expect(findDefinedTerms(paper)).toEqual([]);
+  expect(termsOf(paper)).toEqual([]);
 });
 
 it("quotes a paper's definition of an idea, and its distinction between two names", async () => {

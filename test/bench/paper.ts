@@ -359,7 +359,8 @@ async function readInTheirs(column: Column, pdf: Buffer): Promise<void> {
   });
   const open = async (): Promise<void> => {
     const page = await context.newPage();
-    await page.goto("http://viewer.test/");
+    // On an insecure page pdf.js cannot tell the browser's version, and selects text as it would in an old one.
+    await page.goto("https://viewer.test/");
     await firstText(page);
   };
   await (parts.includes("first") ? measure(column, "first page", 1, open) : open());

@@ -1,11 +1,10 @@
 // `npm run bench ui` measures activation, and how soon a session and a simulation with its text appear,
 // in turns with the editor's own Markdown preview. Times run from the Enter that accepts the command to the first
 // visible paint inside the panel, by the browser's clock.
-import type { Frame, Page } from "playwright-core";
-import { type Activation, activationOf, runCommand, webviewFrame } from "../editor/drive";
+import type { Page } from "playwright-core";
+import { type Activation, activationOf, runCommand } from "../editor/drive";
 import { activationRows, benchWindows, type InWindow, median, print, type Row, RUNS } from "../editor/bench-windows";
 import { EXTENSION_ID } from "../editor/vsix";
-import { readerFrame } from "../e2e/panels";
 
 const WARM = 3 * RUNS;
 const DRAWN_RATIO_MAX = 1.1;
@@ -14,10 +13,9 @@ const OPEN_TAB_RATIO_MAX = 1;
 /** A reader looks at a session before running its simulation. */
 const READING_MS = 2000;
 
-interface Clocked {
-  entered?: number;
-  stageDrawn?: number;
-  lessonDrawn?: number;
+/** The workbench's window. `drawn` and `live` are milliseconds since the last Enter. */
+interface Clocked extends Window {
+  times?: { readonly entered: number; drawn?: number; live?: number };
 }
 
 /** Each cold run has its own window and storage, so that no panel is restored. */
@@ -41,13 +39,12 @@ async function measureAll(inWindow: InWindow): Promise<readonly Row[]> {
       sessions.push(await session(page));
       await page.waitForTimeout(READING_MS);
       await runCommand(page, "Simulation: 2. Paxos");
-      lessonsInOpenTab.push(await timeToDrawn(page, await readerFrame(page), "lessonDrawn"));
+      lessonsInOpenTab.push(await timeTo(page, "live"));
       // With a session showing, the simulation would not get a page of its own to time.
       await runCommand(page, "View: Close All Editors");
       await runCommand(page, "Simulation: 2. Paxos");
-      const reader = await readerFrame(page);
-      labs.push(await timeToDrawn(page, reader));
-      lessons.push(await timeToDrawn(page, reader, "lessonDrawn"));
+      labs.push(await timeTo(page, "drawn"));
+      lessons.push(await timeTo(page, "live"));
       await runCommand(page, "View: Close All Editors");
       previews.push(await markdownPreview(page));
     }
@@ -76,7 +73,7 @@ const besidePreview = (
 
 async function session(page: Page): Promise<number> {
   await runCommand(page, "IDSRG: Open Session…", "Archeology");
-  return timeToDrawn(page, await readerFrame(page));
+  return timeTo(page, "drawn");
 }
 
 async function markdownPreview(page: Page): Promise<number> {
@@ -84,14 +81,13 @@ async function markdownPreview(page: Page): Promise<number> {
   await page.locator(".monaco-editor", { hasText: "Notes" }).first().waitFor();
   // The shorter titles of the preview commands also match one another in the palette.
   await runCommand(page, "Markdown: Open Locked Preview to the Side");
-  return timeToDrawn(page, await webviewFrame(page, ".markdown-body h1"));
+  return timeTo(page, "drawn");
 }
 
-async function timeToDrawn(page: Page, frame: Frame, event: keyof Clocked = "stageDrawn"): Promise<number> {
-  const around = frame.parentFrame();
-  if (around === null) throw new Error("The panel has no frame around it.");
-  const at = await around.waitForFunction((name) => (window as unknown as Clocked)[name], event);
-  return Number(await at.jsonValue()) - (await entered(page));
+/** Polls seldom, and only the workbench, because the benchmark shares its thread with what it measures. */
+async function timeTo(page: Page, event: "drawn" | "live"): Promise<number> {
+  const time = await page.waitForFunction((name) => (window as Clocked).times?.[name], event, { polling: 250 });
+  return Number(await time.jsonValue());
 }
 
 /**
@@ -100,34 +96,29 @@ async function timeToDrawn(page: Page, frame: Frame, event: keyof Clocked = "sta
  * (A script in the panel's own frame would be discarded when VS Code writes the panel's document.)
  */
 function clock(): void {
-  const clocked = window as unknown as Clocked;
   const now = (): number => performance.timeOrigin + performance.now();
-  window.addEventListener(
-    "keydown",
-    ({ key }) => {
-      if (key === "Enter") clocked.entered = now();
-    },
-    { capture: true },
-  );
+  const start = ({ key }: KeyboardEvent): void => {
+    if (key === "Enter") (top as Clocked).times = { entered: now() };
+  };
+  addEventListener("keydown", start, { capture: true });
+  const noteAtPaint = (event: "drawn" | "live"): void =>
+    void requestAnimationFrame(() => {
+      const { times } = top as Clocked;
+      if (times) times[event] ??= now() - times.entered;
+    });
+  let isDrawn = false;
   const look = (): void => {
     // The editor hides a frame until it becomes the active one.
     const page = document.querySelector<HTMLIFrameElement>("#active-frame")?.contentDocument;
     const shows = (selector: string): boolean =>
       [...(page?.querySelectorAll(selector) ?? [])].some((part) => part.checkVisibility({ visibilityProperty: true }));
-    const isDrawn =
-      shows(".markdown-body h1") ||
-      shows(".simulation-beside svg.scene") ||
-      (shows(".guide-stage svg") && shows(".path-forward"));
-    if (isDrawn) requestAnimationFrame(() => (clocked.stageDrawn ??= now()));
-    if (shows("body:not(:has(#first-paint)) .simulation-beside .stage svg"))
-      requestAnimationFrame(() => (clocked.lessonDrawn = now()));
+    const showsPicture = (): boolean =>
+      shows(".simulation-beside svg.scene") || (shows(".guide-stage svg") && shows(".path-forward"));
+    if (!isDrawn && (isDrawn = shows(".markdown-body h1") || showsPicture())) noteAtPaint("drawn");
+    if (!page?.getElementById("first-paint") && shows(".simulation-beside .stage svg")) noteAtPaint("live");
     else requestAnimationFrame(look);
   };
   if (location.pathname.endsWith("/pre/index.html")) requestAnimationFrame(look);
-}
-
-async function entered(page: Page): Promise<number> {
-  return page.evaluate(() => (window as unknown as Clocked).entered ?? Number.NaN);
 }
 
 print("ui, in ms", await benchWindows(clock, measureAll));

@@ -105,7 +105,7 @@ function rolldownOptions({ entryPoints, outdir, minify, sourcemap, target, mainF
     checks: { pluginTimings: false },
     output: {
       dir: outdir,
-      // The host preloads chunks by name (host/panels/session/page-modules.ts). Those of lazy imports have a hash.
+      // Shared chunks have fixed names, so that the host can preload them (host/panels/session/page-modules.ts).
       chunkFileNames: ({ isDynamicEntry }) => (isDynamicEntry ? "shared-[hash].js" : "shared-[name].js"),
       hashCharacters: "base36",
       codeSplitting: isSplit && { includeDependenciesRecursively: false, groups: [shared.group] },

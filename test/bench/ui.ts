@@ -84,7 +84,7 @@ async function markdownPreview(page: Page): Promise<number> {
   return timeTo(page, "drawn");
 }
 
-/** Polls seldom, and only the workbench, because the benchmark shares its thread with what it measures. */
+/** Polls infrequently, and only in the workbench frame, because polling runs on the thread being measured. */
 async function timeTo(page: Page, event: "drawn" | "live"): Promise<number> {
   const time = await page.waitForFunction((name) => (window as Clocked).times?.[name], event, { polling: 250 });
   return Number(await time.jsonValue());

@@ -124,7 +124,7 @@ export function dragOverIntroduction() {
   };
 }
 
-/** Runs in the page. Describes a selected word, whose invisible letters must stay so, under a see-through tint. */
+/** Runs in the page. Reports whether selected text stays transparent under a translucent highlight. */
 export function selectionStyle() {
   const { color, backgroundColor } = getComputedStyle(document.querySelector(".textLayer span[style]")!, "::selection");
   return { isTextHidden: color === "rgba(0, 0, 0, 0)", isTinted: /0\.\d+\)$/.test(backgroundColor) };

@@ -113,6 +113,9 @@ export async function openPaper(
   await unlessClosed(navigation.resume());
   announceFailure(notes.announceVersion());
   dispatch({ kind: "extracted", data: locateRules(passages, store.state.stated) });
+  void runInSlices(findDefinedTerms(text), () => unlessClosed(waitUntilIdle()))
+    .then((terms) => terms.length > 0 && dispatch({ kind: "extracted", data: { terms } }))
+    .catch(ignoring("the paper can be read without its terms"));
   const [assumed] = await unlessClosed(Promise.all([findAssumedIdeas(paper, text), paper.ideas.refreshKnown()]));
   dispatch({ kind: "extracted", data: { assumed } });
   const mentioned = await unlessClosed(locateMentions(resolver, store.state.mentions));
@@ -120,16 +123,15 @@ export async function openPaper(
   dispatch({ kind: "extracted", data: { mentioned, embedded, importable: notes.notImported(embedded) } });
   const links = await unlessClosed(readInternalLinks(pdf, text));
   if (links.length > 0) dispatch({ kind: "extracted", data: { links } });
-  dispatch({ kind: "extracted", data: { terms: await unlessClosed(finishWhileIdle(findDefinedTerms(text))) } });
 }
 
 /** The time after which background work lets the page handle input, in milliseconds. */
 const sliceMs = 20;
 
-/** Runs a generator to its end while the page is idle. */
-async function finishWhileIdle<Result>(work: Generator<void, Result>): Promise<Result> {
+/** Runs a generator to its end, and awaits `pause` before each slice of time. */
+async function runInSlices<Result>(work: Generator<void, Result>, pause: () => Promise<void>): Promise<Result> {
   for (;;) {
-    await waitUntilIdle();
+    await pause();
     for (const end = performance.now() + sliceMs; performance.now() < end;) {
       const step = work.next();
       if (step.done) return step.value;

@@ -5,7 +5,7 @@ import { isRendered, type PageView } from "./page-view";
 
 /** How long work waits for a paint, which never comes while the tab is hidden. */
 const paintWaitMs = 3000;
-/** How long a page's text and ink wait for its neighbour, which may take seconds to render. */
+/** The longest that a page's text layer and measurement wait for the other visible pages. */
 const neighbourWaitMs = 500;
 
 /** Resolves after the paint that follows `drawn`. */

@@ -114,16 +114,18 @@ test("a page's text waits for the other page in view, but not for ever", async (
   await editor.settled();
   await holdPage(page, 7);
   const waitedMs = await sheet(page, 6).evaluate(async (own) => {
-    const timeOf = async (selector: string): Promise<number> => {
-      while (!own.querySelector(selector)) await new Promise(requestAnimationFrame);
-      return performance.now();
-    };
     own.scrollIntoView();
     own.closest(".sheets")!.scrollBy(0, own.clientHeight - 450);
-    const drawn = await timeOf("canvas");
-    return (await timeOf(".endOfContent")) - drawn;
+    // An observer sees the canvas before any timer can start, however busy the machine is.
+    const timeOf = (selector: string): Promise<number> =>
+      new Promise((resolve) => {
+        const look = (): void => void (own.querySelector(selector) && resolve(performance.now()));
+        new MutationObserver(look).observe(own, { childList: true, subtree: true });
+      });
+    const [drawn, written] = await Promise.all([timeOf("canvas"), timeOf(".endOfContent")]);
+    return written - drawn;
   });
-  expect(waitedMs).toBeGreaterThan(300);
+  expect(waitedMs).toBeGreaterThan(450);
   expect(await sheet(page, 7).locator("canvas").count()).toBe(0);
 });
 

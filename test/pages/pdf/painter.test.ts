@@ -72,11 +72,12 @@ test("a page that needs a filter is drawn by the page itself, and can still be c
   expect(await line(page, "Introduction").isVisible()).toBe(true);
 });
 
-test("a page's text does not wait for the next page, which takes long to draw", async () => {
+test("a page's text does not wait for an off-screen page that takes long to draw", async () => {
   const strokes = Array.from({ length: 40_000 }, (_, at) => `${at % 2} G ${at % 600} 20 m ${at % 600} 22 l S`);
   const pages = setPaper(longIsland(60), journal).slice(0, 2);
   const pdf = makePdf(pages, { ...journal, raw: { operators: strokes.join(" "), fonts: {} } });
   const { page } = await openWholePages(pdf, {
+    viewport: { width: 1392, height: 500 },
     prepare: (loading) =>
       loading.addInitScript(() => {
         localStorage.setItem("idsrg one column", "false");

@@ -63,6 +63,8 @@ it("a session's script is at most 5 files, and a paper adds at most 6, because t
 it.each([
   ["a guide", [], []],
   ["a run", runModules("paxos"), ["run-view.js", "engine.js", "labs/paxos.js"]],
+  ["a chart", runModules("commit-wait"), ["run-view.js", "labs/commit-wait.js"]],
+  ["a workspace simulation", runModules("own"), ["run-view.js", "engine.js"]],
   ["a paper", paperModules, ["read-it.js", "paper.js", "pdf-worker-source.js"]],
 ])("a tab that opens on %s preloads exactly the files that it will import", (_, modules, lazyImports) => {
   const pathOf = (name: string): string => `dist/webview/${name}`;

@@ -1,5 +1,5 @@
-// The files that a session's page will import. A browser discovers a module's imports only once it has that module, and
-// the editor takes long to relay a request, so a page asks for all of its files at once. The build names the chunks
+// The files that a session's page starts with. A browser discovers a module's imports only once it has that module, and
+// the editor is slow to relay each request, so the page asks for them all at once. The build names the chunks
 // (scripts/build/session-pages.mjs), and test/unit/host/size.test.ts checks these lists against it.
 import { builtInLabs } from "../../library/simulations/known-labs";
 

@@ -59,7 +59,8 @@ export function startPainter(): void {
       ...(job.isForViewer && { annotationCanvasMap: ownCanvases }),
     });
     tasks.set(id, task);
-    // pdf.js pauses every 15 ms. A page that takes seconds must not hold up the text, or the page that is now in view.
+    // pdf.js pauses every 15 ms, which lets requests for text through. The latest job goes first, because the reader
+    // has usually scrolled past the others.
     task.onContinue = (resume: () => void): void => {
       const draw = (): void => {
         drawing = job;

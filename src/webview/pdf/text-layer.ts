@@ -9,8 +9,8 @@ export const textScale = 2;
 const adapted = new WeakSet<object>();
 const linked = new WeakSet<object>();
 
-/** Call this before a page's text is rendered. Rendering is then deferred until `untilPagesRendered` resolves. */
-export function adaptTextLayer(view: PageView, untilPagesRendered: () => Promise<void>): void {
+/** Call this before a page's text is rendered. Rendering is then deferred until `untilSharp` resolves. */
+export function adaptTextLayer(view: PageView, untilSharp: () => Promise<void>): void {
   const { textLayer, viewport } = view;
   if (!textLayer || adapted.has(textLayer)) return;
   adapted.add(textLayer);
@@ -18,7 +18,7 @@ export function adaptTextLayer(view: PageView, untilPagesRendered: () => Promise
   // At each change of scale, pdf.js would hide the text and lay it all out again.
   const render = textLayer.render.bind(textLayer);
   textLayer.render = async () => {
-    await untilPagesRendered();
+    await untilSharp();
     if (view.textLayer !== textLayer) throw new AbortException("The page has been discarded.");
     return render({ viewport: viewport.clone({ scale: textScale }) });
   };

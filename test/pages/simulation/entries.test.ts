@@ -229,7 +229,7 @@ test("the picture stays while a note is written, and going to the note brings it
   await untilStaged(page, "Tokyo learns geography");
 });
 
-test("the player is fetched as soon as a picture offers its controls", async () => {
+test("the player is fetched before the reader takes the controls", async () => {
   const fetched: string[] = [];
   const { page } = await openSession(session, {
     viewport,

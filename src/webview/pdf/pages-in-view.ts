@@ -29,11 +29,8 @@ export class PagesInView {
   }
 
   get areSharp(): boolean {
-    const { top, bottom } = this.#map.visible;
-    return this.#map
-      .pagesBetween(top + 1, bottom - 1)
-      .flatMap((page) => this.#map.viewOf(page) ?? [])
-      .every((view) => isRendered(view) && !isBlank(view.div));
+    // A page that could not be loaded counts as rendered, and stays blank.
+    return this.#map.visibleViews.every((view) => isRendered(view) && !(view.pdfPage && isBlank(view.div)));
   }
 
   /** Resolves once the pages are on the screen, or have taken too long. */

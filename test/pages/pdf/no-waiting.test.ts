@@ -152,3 +152,15 @@ test("words inherit the style of their selection, instead of each matching a rul
   expect(await page.evaluate(selectionStyle)).toEqual({ isTextHidden: true, isTinted: true });
   expect(await page.locator(".no-selection-inheritance").count()).toBe(0);
 });
+
+test("the next page is drawn in advance although the view starts in the margin below an undrawn page", async () => {
+  const { page, editor } = await openWholePages(pdf, { viewport: { width: 700, height: 500 } });
+  await textIsRead(page);
+  await editor.settled();
+  await sheet(page, 6).evaluate((own) => {
+    own.scrollIntoView();
+    own.closest(".sheets")!.scrollBy(0, -5);
+  });
+  await sheet(page, 7).locator("canvas").waitFor({ state: "attached" });
+  expect(await sheet(page, 5).locator("canvas").count()).toBe(0);
+});

@@ -72,8 +72,9 @@ async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<v
     if (after === before) return;
     const isReplaced = await replaceIfUnchanged(file, before, after);
     written = isReplaced ? after : undefined;
-    // Randomised backoff, which grows until it outlasts a slow writer.
-    await file.sleep(isReplaced ? settleMs : backoffMs() * (attempt + 1));
+    // The randomised backoff grows until it outlasts a slow writer. It follows a repeated write too, because two
+    // windows whose changes conflict would otherwise take turns to undo each other's.
+    await file.sleep(isReplaced ? settleMs + backoffMs() * attempt : backoffMs() * (attempt + 1));
   }
   throw errorWithRemedy("Another program keeps changing this file. Close that program, then try again.");
 }

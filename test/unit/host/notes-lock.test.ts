@@ -1,5 +1,5 @@
 // The lock that protects notes, in every interleaving of two windows, and its interaction with an open editor.
-import { describe, expect, it } from "vitest";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { applyChange, type DirtyDocument } from "../../../src/host/platform/apply-change";
 import {
   readWhenStable,
@@ -62,6 +62,35 @@ describe("in every interleaving", () => {
     const endings = await allEndings({ files, windows: [crashing, append("B")], mayCrash: true });
     expect(new Set(endings.map((ending) => ending.files["notes.md"]))).toEqual(new Set(["OB", "OAB"]));
   });
+});
+
+it("two windows that set the same value within a moment of each other both finish", async () => {
+  vi.useFakeTimers();
+  onTestFinished(() => void vi.useRealTimers());
+  const files = new Map<string, Uint8Array>();
+  const file: SharedFile = {
+    name: "progress.json",
+    sleep: (ms) => new Promise((resume) => void setTimeout(resume, ms)),
+    uniqueId: () => crypto.randomUUID(),
+    folder: {
+      create: () => Promise.resolve(),
+      list: () => Promise.resolve([...files.keys()]),
+      read: (name) => Promise.resolve(files.get(name)),
+      stat: (name) => Promise.resolve(files.has(name) ? { mtime: Date.now(), isLink: false } : undefined),
+      write: (name, bytes) => Promise.resolve(void files.set(name, bytes)),
+      rename: (from, to) => Promise.resolve(files.set(to, files.get(from)!).delete(from)),
+      discard: (name) => Promise.resolve(void files.delete(name)),
+    },
+  };
+  const set = async (value: string, afterMs: number): Promise<string> => {
+    await file.sleep(afterMs);
+    const target = { ...file, dirtyDocument: () => undefined, onRead: () => {} };
+    return applyChange(target, () => value).then(() => "saved", String);
+  };
+  const results = Promise.all([set("page 3", 0), set("page 9", 20)]);
+  await vi.runAllTimersAsync();
+  expect(await results).toEqual(["saved", "saved"]);
+  expect(await readWhenStable(file)).toMatch(/^page [39]$/);
 });
 
 describe("a rename that fails", () => {

@@ -2,6 +2,7 @@
 import { renderToString } from "preact-render-to-string";
 import type { Prerendered } from "../reading/page/session-header";
 import { composePage } from "../reading/path/compose-page";
+import { hasStage } from "../reading/path/guide-scenes";
 import { outlineOf } from "../reading/path/outline";
 import { hasGuide } from "../reading/path/path";
 import type { PathProgress } from "../reading/path/progress";
@@ -23,13 +24,14 @@ export const prerenderPage = (progress: PathProgress, covers: Covers, zone: stri
 
 /** If a step is open, its empty frame hides the guide, which would otherwise flash before the step has loaded. */
 export function prerenderBar(session: Session, progress: PathProgress): string {
-  const path = trackOf(composePage(outlineOf(session), progress), {}, progress);
+  const full = outlineOf(session);
+  const path = trackOf(composePage(full, progress), {}, progress);
   const [first] = path.steps;
   if (!first) return "";
   const { isOpen } = progress;
   const onward = hasGuide(path) ? { label: readOnLabel, scrolls: true } : { label: nextPartLabel(first, path) };
   return renderToString(
-    <div class={isOpen ? "path open" : "path"}>
+    <div class={["path", isOpen && "open", hasStage(full) && "beside-stage"].filter(Boolean).join(" ")}>
       {isOpen && <div class="path-body" />}
       <PathBar forward={isOpen ? loadingForward : { ...onward, act: () => {} }}>
         {!isOpen && <PartButtons {...{ path, progress }} current="guide" />}

@@ -3,16 +3,16 @@ import { pathAnchor } from "../model/anchor";
 import { labOf, type Scene } from "../model/scene";
 import type { Path } from "./path";
 
+type StagedPath = Pick<Path, "scenes" | "picture" | "title" | "relatedIdea">;
+
+/** Whether the page has a stage beside its text. Titles alone do not need one. */
+export const hasStage = (path: StagedPath): boolean => stagedScenes(path).some(({ cue }) => cue.kind !== "title");
+
 /**
  * Returns the scenes for the stage. A session that has none shows its picture, as a scene without a passage, and one
  * that has only titles shows it in their place.
  */
-export function stagedScenes({
-  scenes,
-  picture,
-  title,
-  relatedIdea,
-}: Pick<Path, "scenes" | "picture" | "title" | "relatedIdea">): readonly Scene[] {
+export function stagedScenes({ scenes, picture, title, relatedIdea }: StagedPath): readonly Scene[] {
   if (!picture || scenes.some(({ cue }) => cue.kind !== "title")) return scenes;
   const cue = { kind: "run", target: picture } as const;
   if (scenes.length === 0)

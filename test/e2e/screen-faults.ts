@@ -36,8 +36,13 @@ export function screenFaults(noteText: string): readonly string[] {
   for (const one of all(`:is(.pane, .path-bar, .paper-bar) ${buttons}`))
     if (!isInFullView(one)) report(one, "is clipped or covered");
 
+  // The window takes the root's `overflow` or, if that is visible, the body's.
+  const { documentElement: root, body } = document;
+  const windowStyle = getComputedStyle(getComputedStyle(root).overflow === "visible" ? body : root);
   const canScroll = (one: Element): boolean =>
-    (one === document.documentElement ? /visible|auto|scroll/ : /auto|scroll/).test(getComputedStyle(one).overflow);
+    one === root
+      ? /visible|auto|scroll/.test(windowStyle.overflow)
+      : /auto|scroll/.test(getComputedStyle(one).overflow);
   const scrollers = all("html, body :not(svg *, .textLayer *)").filter((one) => canScroll(one) && overflows(one));
   for (const one of scrollers) {
     if (one.scrollWidth > one.clientWidth) report(one, "scrolls sideways");

@@ -196,6 +196,8 @@ test("on the pages before the plan, neither the pane nor the forward button spea
 
 test("a simulation closes the sidebar only if it needs the room, and the window can have one", async () => {
   const { page, sent, call } = await openWithRule();
+  // The paper asks for room too, when it arrives.
+  await page.locator(".read-paper[aria-busy=false]").waitFor();
   for (const [width, outerWidth, requests] of [
     [1872, 2220, 0],
     [1092, 1440, 0],

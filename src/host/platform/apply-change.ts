@@ -71,10 +71,11 @@ async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<v
     const after = await change(before);
     if (after === before) return;
     const isReplaced = await replaceIfUnchanged(file, before, after);
+    // Without jitter, two windows with conflicting changes would keep undoing each other's writes.
+    const jitterMs = written === undefined ? 0 : backoffMs() * 4;
     written = isReplaced ? after : undefined;
-    // The randomised backoff grows until it outlasts a slow writer. It follows a repeated write too, because two
-    // windows whose changes conflict would otherwise take turns to undo each other's.
-    await file.sleep(isReplaced ? settleMs + backoffMs() * attempt : backoffMs() * (attempt + 1));
+    // Randomised backoff, which grows until it outlasts a slow writer.
+    await file.sleep(isReplaced ? settleMs + jitterMs : backoffMs() * (attempt + 1));
   }
   throw errorWithRemedy("Another program keeps changing this file. Close that program, then try again.");
 }

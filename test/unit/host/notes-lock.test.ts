@@ -64,7 +64,7 @@ describe("in every interleaving", () => {
   });
 });
 
-it("two windows that set the same value within a moment of each other both finish", async () => {
+it("two windows that write conflicting values at almost the same time both finish", async () => {
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const files = new Map<string, Uint8Array>();

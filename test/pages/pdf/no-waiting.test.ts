@@ -1,12 +1,14 @@
 // The work that a jump, a scroll and a change of size leave until later, or leave out.
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { eventually } from "../../e2e/panels";
+import { openPart } from "../../e2e/path-bar";
 import { longIsland } from "../../papers/island";
 import { makePdf } from "../../papers/make-pdf";
 import { journal, setPaper } from "../../papers/set-paper";
 import { slipway } from "../../papers/slipway";
 import { noteOf } from "../lighthouse";
-import { besideText, finishedText, line, selectionStyle, sheet, textIsRead } from "../paper-parts";
+import { besideText, finishedText, highlighted, line, select, selectionStyle, sheet, textIsRead } from "../paper-parts";
 import { openPaper, openReadIt, openWholePages, sessionFrom } from "../session-page";
 
 const blocks = [...longIsland(140), { kind: "heading", text: "9 Last Words" } as const, ...longIsland(8)];
@@ -127,6 +129,42 @@ test("a page's text waits for the other page in view, but not for ever", async (
   });
   expect(waitedMs).toBeGreaterThan(450);
   expect(await sheet(page, 7).locator("canvas").count()).toBe(0);
+});
+
+test("text that arrives after the reader has left the paper costs neither highlights nor the toolbar", async () => {
+  const { page, editor } = await openReadIt(session, pdf, { viewport: { width: 1010, height: 672 } });
+  await textIsRead(page);
+  const highlight = async (words: string): Promise<void> => {
+    await line(page, words).scrollIntoViewIfNeeded();
+    await select(page, words);
+    await page.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: "Highlight" }).click();
+    await editor.settled();
+  };
+  await line(page, "in case").waitFor();
+  const [first = "", , second = ""] = await sheet(page, 1).locator("span", { hasText: "in case" }).allTextContents();
+  await highlight(first);
+  const before = await highlighted(page);
+  expect(before).toHaveLength(1);
+
+  const wasShown = await sheet(page, 6).evaluate(async (own) => {
+    const until = (selector: string): Promise<void> =>
+      new Promise((resolve) => {
+        const look = (): void => void (own.querySelector(selector) && resolve());
+        new MutationObserver(look).observe(own, { childList: true, subtree: true });
+      });
+    own.scrollIntoView();
+    await until("canvas");
+    document.querySelector<HTMLElement>(".path-track > .to-guide")!.click();
+    await until(".endOfContent");
+    return own.isConnected;
+  });
+  expect(wasShown).toBe(false);
+
+  await openPart(page, "Paper");
+  await line(page, first).scrollIntoViewIfNeeded();
+  await eventually(() => highlighted(page)).toEqual(before);
+  await highlight(second);
+  expect(await highlighted(page)).toHaveLength(2);
 });
 
 test("the pane keeps what it cites until the pages are drawn", async () => {

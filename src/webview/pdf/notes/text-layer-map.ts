@@ -29,11 +29,11 @@ export class TextLayerMap implements PassageText {
     return { kind: "passage", page, quote: this.passages.quote(span) };
   }
 
-  /** Registers a page whose text layer was just rendered. */
+  /** Registers a page whose text layer was just rendered. The whole paper may be off screen, and detached, by then. */
   addPage(page: RenderedPage): void {
     this.#renderedPages.set(page.number, page);
     for (const [number, { element }] of this.#renderedPages)
-      if (!element.isConnected) this.#renderedPages.delete(number);
+      if (!element.parentNode) this.#renderedPages.delete(number);
     this.#ranges.clear();
   }
 
@@ -108,8 +108,8 @@ export class TextLayerMap implements PassageText {
   #rangesOf(part: TextSpan): readonly StaticRange[] {
     const pieces = this.passages.piecesOf(part);
     const inOrder = [...this.#renderedPages.values()].toSorted((one, other) => one.number - other.number);
-    return inOrder.flatMap(({ number, words }) => {
-      const pagePieces = pieces.filter(({ page, piece }) => page === number && words[piece]?.isConnected);
+    return inOrder.flatMap(({ number, element, words }) => {
+      const pagePieces = pieces.filter(({ page, piece }) => page === number && element.contains(words[piece] ?? null));
       const boundary = (each: PieceSpan | undefined, side: "from" | "to"): Boundary | undefined => {
         const word = each && words[each.piece];
         return each && word && boundaryAt(word, each[side]);

@@ -196,7 +196,10 @@ describe("the rendered pages", () => {
     vi.stubGlobal("document", { createRange: () => range });
     const map = new TextLayerMap(passages);
     const words = pages.map((pieces) => pieces.map((each) => new Word(each.text)));
-    const elements = words.map((own) => ({ isConnected: true, contains: (word: Word) => own.includes(word) }));
+    const elements = words.map((own) => ({
+      parentNode: {} as object | null,
+      contains: (word: Word) => own.includes(word),
+    }));
     const add = (number: number) =>
       map.addPage({ number, element: elements[number - 1], words: words[number - 1] } as never);
     numbers.forEach(add);
@@ -219,7 +222,7 @@ describe("the rendered pages", () => {
     add(1);
     expect(ends(across)).toEqual([["them.", "A brass machine predicts them."], second]);
     expect(ends("twice\nin every")).toEqual([["twice", "in every"]]);
-    elements[0]!.isConnected = false;
+    elements[0]!.parentNode = null;
     add(2);
     expect(ends(across)).toEqual([second]);
   });

@@ -45,11 +45,11 @@ function checkSelectionStyle(): void {
 
 /**
  * Lets pdf.js place a page's annotations among its words for screen readers. That sorts all words by their positions
- * on screen, so it waits until both layers are in place, and is skipped on a page without annotations.
+ * on screen, so it waits until both layers are in the document, and is skipped on a page without annotations.
  */
 export function linkAnnotationsToText({ textLayer, div }: PageView): void {
   const manager = textLayer?.accessibilityManager;
-  if (!manager || !textLayer.div.parentNode || linked.has(textLayer) || !div.querySelector(".annotationLayer > *"))
+  if (!manager || !textLayer.div.isConnected || linked.has(textLayer) || !div.querySelector(".annotationLayer > *"))
     return;
   linked.add(textLayer);
   (Object.getPrototypeOf(manager) as typeof manager).enable.call(manager);

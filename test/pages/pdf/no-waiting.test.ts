@@ -131,8 +131,10 @@ test("a page's text waits for the other page in view, but not for ever", async (
   expect(await sheet(page, 7).locator("canvas").count()).toBe(0);
 });
 
-test("text that arrives after the reader has left the paper costs neither highlights nor the toolbar", async () => {
-  const { page, editor } = await openReadIt(session, pdf, { viewport: { width: 1010, height: 672 } });
+test("a page that finishes after the reader has left is complete on their return, and highlighting still works", async () => {
+  const link = { page: 6, box: [100, 600, 160, 612], to: "https://example.org/ferry" } as const;
+  const linked = makePdf(setPaper(blocks, journal), { ...journal, links: [link] });
+  const { page, editor } = await openReadIt(session, linked, { viewport: { width: 1010, height: 672 } });
   await textIsRead(page);
   const highlight = async (words: string): Promise<void> => {
     await line(page, words).scrollIntoViewIfNeeded();
@@ -161,6 +163,13 @@ test("text that arrives after the reader has left the paper costs neither highli
   expect(wasShown).toBe(false);
 
   await openPart(page, "Paper");
+  await sheet(page, 6).evaluate((own) => own.scrollIntoView());
+  await editor.settled();
+  expect(await sheet(page, 6).locator(".slices").count()).toBe(1);
+  const [owner, annotation] = await Promise.all(
+    [".textLayer [aria-owns]", ".linkAnnotation"].map((selector) => sheet(page, 6).locator(selector).boundingBox()),
+  );
+  expect(Math.abs(owner!.y - annotation!.y), "from a link to where it is read out").toBeLessThan(60);
   await line(page, first).scrollIntoViewIfNeeded();
   await eventually(() => highlighted(page)).toEqual(before);
   await highlight(second);

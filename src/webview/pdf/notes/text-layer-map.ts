@@ -29,9 +29,10 @@ export class TextLayerMap implements PassageText {
     return { kind: "passage", page, quote: this.passages.quote(span) };
   }
 
-  /** Registers a page whose text layer was just rendered. The whole paper may be off screen, and detached, by then. */
+  /** Registers a page whose text layer was just rendered. */
   addPage(page: RenderedPage): void {
     this.#renderedPages.set(page.number, page);
+    // `isConnected` would not do, because the whole paper is detached while another part of the session is shown.
     for (const [number, { element }] of this.#renderedPages)
       if (!element.parentNode) this.#renderedPages.delete(number);
     this.#ranges.clear();

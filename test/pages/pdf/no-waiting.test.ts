@@ -63,6 +63,13 @@ readings:
         text: Now there are many.
         lab: raft/split-vote
 ---
+
+## Words
+
+<!-- key -->
+| On the island | Today |
+| --- | --- |
+| ferry | message |
 `);
 
 /** Runs in the page: makes each page take a while to draw, and notes whether any was blank when a scene appeared. */
@@ -131,7 +138,7 @@ test("a page's text waits for the other page in view, but not for ever", async (
   expect(await sheet(page, 7).locator("canvas").count()).toBe(0);
 });
 
-test("a page that finishes after the reader has left is complete on their return, and highlighting still works", async () => {
+test("a page that finishes off screen is complete when the reader returns", async () => {
   const link = { page: 6, box: [100, 600, 160, 612], to: "https://example.org/ferry" } as const;
   const linked = makePdf(setPaper(blocks, journal), { ...journal, links: [link] });
   const { page, editor } = await openReadIt(session, linked, { viewport: { width: 1010, height: 672 } });
@@ -148,6 +155,8 @@ test("a page that finishes after the reader has left is complete on their return
   const before = await highlighted(page);
   expect(before).toHaveLength(1);
 
+  // Another page's text would repaint every mark, and so hide a missing one.
+  for (const number of [2, 3, 4, 5, 7]) await holdPage(page, number);
   const wasShown = await sheet(page, 6).evaluate(async (own) => {
     const until = (selector: string): Promise<void> =>
       new Promise((resolve) => {
@@ -166,6 +175,7 @@ test("a page that finishes after the reader has left is complete on their return
   await sheet(page, 6).evaluate((own) => own.scrollIntoView());
   await editor.settled();
   expect(await sheet(page, 6).locator(".slices").count()).toBe(1);
+  expect(await sheet(page, 6).locator("[data-highlight=glossary-word]").count()).toBe(1);
   const [owner, annotation] = await Promise.all(
     [".textLayer [aria-owns]", ".linkAnnotation"].map((selector) => sheet(page, 6).locator(selector).boundingBox()),
   );

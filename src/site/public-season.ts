@@ -197,7 +197,7 @@ const guideFields = new Set<string>([
 ] satisfies readonly (keyof Session)[]);
 
 /** Removes every detail of a shipped season's meetings, which members would mistake for their own group's. */
-export function withoutMeetings({ where: _where, minutes: _minutes, ...season }: Season): Season {
+export function withoutMeetings({ where: _where, call: _call, minutes: _minutes, ...season }: Season): Season {
   const sessions = season.sessions.map((session) => {
     const guide = Object.fromEntries(
       Object.entries(session).filter(([name]) => guideFields.has(name)),

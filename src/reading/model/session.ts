@@ -305,7 +305,10 @@ export interface Session {
   readonly when?: string;
   /** The length of the meeting. */
   readonly minutes?: number;
+  /** The room. */
   readonly where?: string;
+  /** The call's link, with any passcode. */
+  readonly call?: string;
   readonly presenter?: string;
   /** Marks a date that still needs a paper and a presenter. */
   readonly openSlot?: true;
@@ -421,6 +424,7 @@ export interface Season {
   /** The default for sessions that do not set their own. */
   readonly minutes?: number;
   readonly where?: string;
+  readonly call?: string;
   /**
    * Identifies the season in calendars, since two groups may both have a "Summer 2021". Empty in hand-written files.
    */

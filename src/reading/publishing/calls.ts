@@ -1,61 +1,73 @@
 // Recognises calls, because anyone who finds a call's address, number or passcode on a website could join it.
 import { decodeHTML } from "entities";
 import { escapeRegExp } from "../../base/text";
-import { readLinks } from "../markdown/inline-model";
-import { sliceOf } from "../markdown/spans";
+import { anyUrl, credentialLabel, type Location, withheldText, withoutMaps } from "./location";
 
-/** Stands for the rest of a `where` field. */
-export const withheldText = "(call link not published)";
+export { publicPart, splitLocation, withheldText } from "./location";
 
-/** The join URLs of common services. Other services are recognised once a `where` field names them. */
+/** The join URLs of common services. Other services are recognised once a `call` field names them. */
 export const callService = new RegExp(
   [
     String.raw`zoom(?:gov)?\.(?:us|com)/(?:j|my|w|wc|s|meeting)/`,
     String.raw`teams\.(?:microsoft|live)\.com/(?:l/meetup-join|meet)/`,
     String.raw`webex\.com/(?:meet/|join/|\S*j\.php)`,
     String.raw`(?:meet\.google\.com|tel\.meet|dialin\.teams\.microsoft\.com|meet\.jit\.si|whereby\.com)/`,
-    String.raw`(?:discord\.gg|discord\.com/invite|join\.skype\.com|gotomeet\.me)/`,
+    String.raw`(?:join\.skype\.com|gotomeet\.me)/`,
   ].join("|"),
   "i",
 );
-/** Stops at whitespace and at a closing bracket, and leaves a sentence's punctuation alone. */
-const anyUrl = /(?:\b[a-z][\w+.-]*:\/\/|\b(?:[\w-]+\.)+[a-z]{2,}\/)(?:[^\s<>"|)\]]*[^\s<>"|)\].,;:!?])?/gi;
 
-const callLabel = String.raw`\b(?:passcode|kenncode|(?:meeting|webinar|conference|video)[ -]?id)\b`;
-const anyLabel = String.raw`(?:${callLabel}|\b(?:password|pwd|pin|access code)\b)`;
 /** Without a colon, only a word with a digit is taken for the value. */
 const beforeValue = String.raw`[*_]*(?:\s*[:=][*_]*\s*|[ \t]*(?:\||\bis\b)?[ \t]*(?=[*_"“\x60]*\w*\d))`;
 
+const anyOf = (...patterns: readonly string[]): RegExp => new RegExp(patterns.join("|"), "im");
+
 /** Whatever can only be part of an invitation, such as a passcode, a link to dial, or a number that ends in “#”. */
-const callDetail = new RegExp(
-  [
-    callService.source,
-    // A sentence may go on after “the passcode:”.
-    String.raw`(?!(?<=\b(?:the|a) )passcode: [a-z]+ \w)(?<!youtube )${callLabel}${beforeValue}`,
-    String.raw`\b(?:zoom|teams|webex|jitsi|meeting)(?:['’]s)? (?:pass(?:code|word)|pin)\b(?:${beforeValue}| is )`,
-    String.raw`[(<]tel:|[?&](?:pwd|passcode)=\w|\d,,\d|\b(?:pin|access code)\W+\d[\d -]{4,}\W?#|\baccess code\W+\d{3}`,
-  ].join("|"),
-  "i",
+const callDetail = anyOf(
+  callService.source,
+  // A sentence may go on after “the passcode:”.
+  String.raw`(?!(?<=\b(?:the|a) )passcode: [a-z]+ \w)\b(?:passcode|kenncode)\b${beforeValue}`,
+  String.raw`\b(?:meeting|webinar)[ -]?id[*_]*:|\b(?:meeting|webinar|conference|video)[ -]?id\b${beforeValue}\W*\d{3}[ -]?\d{3}`,
+  String.raw`\b(?:zoom|teams|webex|jitsi|meeting)(?:['’]s)? (?:pass(?:code|word)|pin)\b(?:${beforeValue}| is )`,
+  String.raw`[(<]tel:|[?&](?:pwd|passcode)=\w|\+\d[\d ()-]{7,20},,\w|\d,,\d{6,20}#`,
+  String.raw`\b(?:pin|access code)\W+\d[\d -]{4,}\W?#|\baccess code\W+\d{3}`,
 );
 
-/** The parts of a season that say where it meets. */
-interface Schedule {
-  readonly where?: string | undefined;
-  readonly sessions: readonly { readonly where?: string | undefined }[];
+const secretLabel = String.raw`\b(?:password|passphrase|passwort|pwd|pin|(?:access|door|entry|gate|alarm|building) ?code)`;
+
+/** A value ends its clause, unless its label starts the line. A type or a flag in source code is no value. */
+const suspectedDetail = anyOf(
+  String.raw`(?:discord\.gg|discord\.com/invite)/`,
+  String.raw`${secretLabel}[*_]*:[*_ \t]*(?!(?:string|number|boolean|true|false)\b)[^\s*_]\S*(?:[.,;!)]|[ \t]*$)(?!\S)`,
+  String.raw`^[\s*_>+-]*${secretLabel}[*_]*:[*_ \t]*(?!(?:string|number|boolean|true|false)\b)[^\s*_]`,
+  String.raw`${secretLabel}\b${beforeValue}\W{0,3}(?:[a-z]+\d\w*|\d{4}\w*)\b(?! (?!at|for|on|to|and|or|if)[a-z])`,
+);
+
+/** Beside a link, these words announce a call on any service. */
+const joining = anyOf(
+  String.raw`\b(?:join(?:ing)?|attend|dial in(?:to)?)\b[^.!?\n]{0,40}\b(?:(?<!(?:procedure|system|function|method) )call|meeting|online|remotely|virtually|video|zoom|teams|jitsi|webex)\b`,
+  String.raw`(?:(?:^\W*|[.!?:] )join(?: us)?|\bjoin us|\bwe meet(?: online)?|\b(?:the|our) call(?: is| will be)?)(?: (?:at|on|via|here))?:? (?:<?https?:|\[)`,
+  String.raw`\b(?:(?:call|meeting|zoom) (?:link|url)|video ?(?:call|link):|dial[ -]in\b)|^\W*(?:video )?call[*_]*:`,
+);
+
+const isInvitation = (line: string): boolean => joining.test(line) && withoutMaps(line).search(anyUrl) >= 0;
+
+interface Schedule extends Location {
+  readonly sessions: readonly Location[];
 }
 
 export const locationsOf = (season: Schedule): readonly string[] =>
-  [season, ...season.sessions].flatMap(({ where }) => where ?? []);
+  [season, ...season.sessions].flatMap(({ where, call }) => [where ?? [], call ?? []].flat());
 
 /** Undoes Markdown's escapes, entities, and the percent signs with which a mail filter wraps a link in its own. */
-const decoded = (text: string): string =>
-  decodeHTML(text.replaceAll("\\", ""))
+const plain = (text: string, ask: string | undefined): string =>
+  decodeHTML((ask ? text.replaceAll(ask, "") : text).replaceAll("\\", ""))
     .replace(/%(?:25)*([2-7][\da-f])/gi, (_, code: string) => String.fromCharCode(parseInt(code, 16)))
     .replace(/\p{Cf}/gu, "");
 
 const withoutSchemeOrQuery = (url: string): string => url.replace(/^[\w+.-]+:\/\//, "").replace(/\/*(?:[?#].*)?$/, "");
 
-const labelledValue = new RegExp(String.raw`${anyLabel}${beforeValue}\W*(\d[\d -]*\d\b|\w+)`, "gi");
+const labelledValue = new RegExp(String.raw`${credentialLabel}${beforeValue}\W*(\d[\d -]*\d\b|\w+)`, "gi");
 
 /** Returns patterns for the meeting numbers and codes in a line about a call. A short code may recur by chance. */
 function codesIn(line: string, isLocation: boolean): readonly string[] {
@@ -75,41 +87,33 @@ function codesIn(line: string, isLocation: boolean): readonly string[] {
 export type CallTest = (text: string) => boolean;
 
 /**
- * Any URL in `locations` is a call's. The numbers and codes in them, and beside the calls in `texts`, are recognised
- * without their labels too. `ask` is the address for questions, which is published on purpose.
+ * Recognises only what is beyond doubt. Any URL in `locations` is a call's, unless it is a map's. The numbers and codes
+ * in them, and beside the calls in `texts`, are recognised without their labels too. `ask` is the address for
+ * questions, which is published on purpose.
  */
-export function callTest(locations: readonly string[], texts: readonly string[], ask?: string): CallTest {
-  const plain = (text: string): string => decoded(ask ? text.replaceAll(ask, "") : text);
-  const urls = locations.flatMap((each) => each.match(anyUrl) ?? []).map(withoutSchemeOrQuery);
-  const lines = texts.flatMap((text) => plain(text).split("\n")).filter((line) => callDetail.test(line));
+export function definiteCallTest(locations: readonly string[], texts: readonly string[], ask?: string): CallTest {
+  const calls = locations.map(withoutMaps);
+  const urls = calls.flatMap((each) => each.match(anyUrl) ?? []).map(withoutSchemeOrQuery);
+  const lines = texts.flatMap((text) => plain(text, ask).split("\n")).filter((line) => callDetail.test(line));
   const known = [
     ...urls.filter(Boolean).map((url) => escapeRegExp(url) + (url.includes("/") ? "" : String.raw`(?!/\w)`)),
-    ...locations.flatMap((location) => codesIn(location, true)),
+    ...calls.flatMap((call) => codesIn(call, true)),
     ...lines.flatMap((line) => codesIn(line, false)),
   ];
-  const knownDetail = new RegExp(
-    String.raw`(?<![a-z\d]|\d\.)(?:${[...new Set(known), "(?!)"].join("|")})(?![a-z\d])`,
-    "i",
-  );
+  const knownDetail = anyOf(String.raw`(?<![a-z\d]|\d\.)(?:${[...new Set(known), "(?!)"].join("|")})(?![a-z\d])`);
   return (text) => {
-    const words = plain(text);
-    // A call's link was once moved out of this text, and its password may have stayed behind.
-    const hasLeftover = words.includes(withheldText) && new RegExp(anyLabel, "i").test(words);
-    return callDetail.test(words) || knownDetail.test(words) || hasLeftover;
+    const words = plain(text, ask);
+    return callDetail.test(words) || knownDetail.test(words);
   };
 }
 
-/** In a `where` field: a URL, a credential, or a meeting or telephone number. */
-const privateLocation = new RegExp(
-  String.raw`${anyUrl.source}|${anyLabel}|\+?\d(?:[ -]?\d){8,}|\b[a-z]{3}-[a-z]{4}-[a-z]{3}\b`,
-  "i",
-);
-
-/** Cuts a `where` field at its first private detail, since whatever follows may belong to that detail. */
-export function publicPart(location: string): string {
-  const start = location.search(privateLocation);
-  if (start < 0) return location;
-  const link = readLinks(location).find(({ label, to }) => label.to <= start && start < to);
-  const before = link ? location.slice(0, link.from) + sliceOf(location, link.label) : location.slice(0, start);
-  return `${before.replace(/(?:[\s,;:(<[–—-]|\b(?:and|or|at|on|via|id)\b)+$/i, "") || "Online"} ${withheldText}`;
+/** Also guesses, so it may raise a doubt but must never move any text. */
+export function callTest(locations: readonly string[], texts: readonly string[], ask?: string): CallTest {
+  const isDefinite = definiteCallTest(locations, texts, ask);
+  return (text) => {
+    const words = plain(text, ask);
+    // A call's link was once moved out of this text, and its password may have stayed behind.
+    const hasLeftover = words.includes(withheldText) && anyOf(credentialLabel).test(words);
+    return isDefinite(text) || hasLeftover || suspectedDetail.test(words) || words.split("\n").some(isInvitation);
+  };
 }

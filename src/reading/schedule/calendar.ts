@@ -4,6 +4,7 @@
 import { twoDigits } from "../../base/text";
 import { formatPlainCitation } from "../model/citation";
 import { isDayOff } from "../dates/no-meeting";
+import { callOf, joinLocation } from "../publishing/location";
 import type { Public, PublicSeason } from "../publishing/privacy";
 import { toLocalDateTime, parseDay, parseInstant } from "../dates/instant";
 import { meetingTimeLabels } from "./meeting";
@@ -88,9 +89,11 @@ function eventLines(
     page ?? "",
   ];
   const description = parts.filter((part) => part !== "").join("\n\n");
-  const location = session.where ?? season.where;
+  const where = session.where ?? season.where;
+  const call = callOf(season, session) ?? "";
+  const location = where?.includes(call) ? where : joinLocation({ where: where ?? "", call });
   // A call link is the most useful URL, followed by the session's web page and then the paper.
-  const link = firstUrl(location ?? "") ?? page ?? main.find((reading) => reading.link !== undefined)?.link;
+  const link = firstUrl(call) ?? page ?? main.find((reading) => reading.link !== undefined)?.link;
   const title = withNumber(session, session.title);
   const isBusy = !session.cancelled && parseInstant(session.meeting ?? "") !== undefined;
   return [
@@ -99,7 +102,7 @@ function eventLines(
     ["STATUS", session.cancelled ? "CANCELLED" : "CONFIRMED"],
     // The title repeats the status, for clients that do not show it.
     ["SUMMARY", escapeIcsText(session.cancelled ? `Cancelled: ${session.title}` : title)],
-    ...(location === undefined ? [] : [["LOCATION", escapeIcsText(location)] as const]),
+    ...(location === "" ? [] : [["LOCATION", escapeIcsText(location)] as const]),
     ...(description === "" ? [] : [["DESCRIPTION", escapeIcsText(description)] as const]),
     ...(link === undefined ? [] : [["URL", escapeUri(link)] as const]),
     ["TRANSP", isBusy ? "OPAQUE" : "TRANSPARENT"],

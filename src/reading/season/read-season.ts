@@ -191,6 +191,7 @@ function parseSeason(source: string | undefined, folderName: string): OwnSeason 
   }
   const minutes = parseMinutes(fields);
   const where = fields.text("where");
+  const call = fields.text("call");
   const question = fields.text("question");
   return {
     id: fields.text("id", need) ?? folderName,
@@ -204,6 +205,7 @@ function parseSeason(source: string | undefined, folderName: string): OwnSeason 
     published,
     ...(minutes === undefined ? {} : { minutes }),
     ...(where === undefined ? {} : { where }),
+    ...(call === undefined ? {} : { call }),
     uid: fields.text("uid") ?? "",
     zones: fields.maps("zones", "Zone").flatMap((zone) => parseZoneField(zone)),
     ...parseDaysOff(fields),

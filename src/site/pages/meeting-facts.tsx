@@ -8,7 +8,9 @@ import { defaultMeetingMinutes, isMeeting } from "../../reading/schedule/calenda
 import { parseDay, parseInstant } from "../../reading/dates/instant";
 import { meetingDetails, meetingTimeLabels } from "../../reading/schedule/meeting";
 import type { Reading, Season, Session } from "../../reading/model/session";
+import { mayPublish } from "../../reading/publishing/audience";
 import { callService } from "../../reading/publishing/calls";
+import { callOf } from "../../reading/publishing/location";
 import type { SiteContent } from "../content";
 import { hasBegun } from "../../reading/publishing/public-minutes";
 import { formatSize } from "../season-files";
@@ -34,30 +36,32 @@ export function timeAttributes({ source, session }: Entry): Readonly<Record<stri
   return start === undefined ? { "data-day": meeting } : { "data-start": start, "data-minutes": minutes };
 }
 
-/** Prefers a well-known call service, because the place may link to a map too. */
-function callUrlIn(where: string): string | undefined {
-  const urls = readInlines(where).flatMap((inline) =>
+/** Returns a meeting's call, if the site publishes it. */
+const publishedCall = (season: Season, session: Session): string =>
+  (mayPublish(season, "call-links") && callOf(season, session)) || "";
+
+/** Prefers a well-known call service, because the text may have other links too. */
+function callUrlIn(call: string): string | undefined {
+  const urls = readInlines(call).flatMap((inline) =>
     "href" in inline && /^https?:\/\//i.test(inline.href) ? inline.href : [],
   );
   return urls.find((url) => callService.test(url)) ?? urls.find((url) => !/\bmaps?\b/i.test(url));
 }
 
 /** The call's link is shortened to its host, because `JoinCall` leads to it. */
-export const placeAndLength = (season: Season, { presenter: _presenter, ...session }: Session): readonly string[] =>
-  meetingDetails(season, session).map((detail) => {
-    const call = callUrlIn(detail);
-    return replaceSpans(detail, readInlines(detail), (link) =>
-      "href" in link && link.href === call ? hostOf(call) : undefined,
-    );
-  });
+export function placeAndLength(season: Season, { presenter: _presenter, ...session }: Session): readonly string[] {
+  const call = publishedCall(season, session);
+  const url = callUrlIn(call);
+  return meetingDetails(season, session, call).map((detail) =>
+    replaceSpans(detail, readInlines(detail), (link) =>
+      "href" in link && link.href === url ? hostOf(url) : undefined,
+    ),
+  );
+}
 
 /** Renders nothing unless the site publishes the call's link. The browser makes it the main button on the day. */
 export const JoinCall = ({ source, session }: Entry): JSX.Element => (
-  <IconLink
-    icon="recording"
-    class="secondary large site-join"
-    href={callUrlIn(session.where ?? source.season.where ?? "")}
-  >
+  <IconLink icon="recording" class="secondary large site-join" href={callUrlIn(publishedCall(source.season, session))}>
     Join the call
   </IconLink>
 );

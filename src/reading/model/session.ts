@@ -1,4 +1,5 @@
 // The parsed form of sessions and seasons. Plain data, and as complete as the source file allows.
+import type { FileDoubt } from "./doubt";
 import type { LabPlace } from "./lab-place";
 import type { Casts, DrawnFigure, QuestionRun, Scene, SceneOptions } from "./scene";
 import type { TextRange, Problem } from "./problem";
@@ -287,6 +288,10 @@ export interface SeasonSecrets {
 export interface Session {
   /** The session without its private text, if it has any. Read it through `publicSession`. */
   readonly publicVersion?: Session;
+  /** What keeps its files from going out. Its public version then has none of its own prose. */
+  readonly doubts?: readonly FileDoubt[];
+  /** Set if the body ends in minutes that have a file of their own, in the members-only folder. */
+  readonly hasMinutesFile?: true;
   /** Set if the whole file is private. Its public version is then blank. */
   readonly isPrivate?: true;
   /** Set only beside a public version, which lacks it. Read its points through `privatePoints`. */
@@ -410,6 +415,8 @@ export interface Book extends Pick<Reading, "link" | "file"> {
 export interface Season {
   /** The fields of season.md without its private text, if it has any. Read them through `publicSeason`. */
   readonly publicVersion?: Omit<Season, "sessions">;
+  /** What keeps season.md from going out. */
+  readonly doubts?: readonly FileDoubt[];
   readonly id: string;
   readonly title: string;
   readonly group: string;

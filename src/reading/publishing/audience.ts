@@ -18,11 +18,17 @@ const internalMaterials: readonly PrivateMaterial[] = ["minutes", "names"];
 export const mayPublish = ({ audience, publish = [] }: PublishingSettings, material: PrivateMaterial): boolean =>
   publish.includes(material) || (audience === "internal" && internalMaterials.includes(material));
 
-/** The folder, within `papers`, of the organiser's copies. It stays off the site if the audience later changes. */
+/** The ignored folder of a season's private text and, within `papers`, of the organiser's copies. */
 export const membersOnlyFolder = "members-only";
 
 /** The calls and the sheet's extra columns of a public season, within its folder. */
 export const detailsFile = `${membersOnlyFolder}/details.yaml`;
+
+/** Returns where the private text of one of a season's files is stored. Both paths start at the season's folder. */
+export const movedTextFileOf = (fileName: string): string => `${membersOnlyFolder}/${fileName}`;
+
+/** Returns where a session's minutes are stored while its season does not publish them. */
+export const minutesFileOf = (fileName: string): string => `${membersOnlyFolder}/minutes/${fileName}`;
 
 /** Makes Git ignore a members-only folder. The rules themselves are committed, so that they hold in every clone. */
 export const ignoreFile = { name: `${membersOnlyFolder}/.gitignore`, text: "*\n!.gitignore\n" };

@@ -1,0 +1,146 @@
+// The gate at every way out. A text passes whole or not at all, so a mark only has to be noticed, not measured.
+import { lettersAndDigits } from "../../base/text";
+import { allBlocks, linesOfBlock, readIntendedBlocks, splitIntoLines } from "../markdown/block-model";
+import { findFrontMatter } from "../markdown/front-matter";
+import { linesWithoutCode } from "../markdown/inline-model";
+import { isDiagram } from "../markdown/shading-plugin";
+import type { DoubtKind, FileDoubt, LineDoubt } from "../model/doubt";
+import { type CallTest, callTest } from "./calls";
+import { withoutSyntaxComments } from "./comments";
+import { findContactDetails } from "./contact-details";
+import { hasPrivateLabel, looksLikeMinutes } from "./labels";
+import { hasPrivateTag, withoutPrivateTags } from "./privacy";
+
+export interface GateRules {
+  /** Set for text that is not Markdown, such as a PDF's, a CSV file or source code. Comments are not looked for. */
+  readonly isPlain?: boolean;
+  /** By default, only the calls that can be recognised without knowing the season. */
+  readonly hasCall?: CallTest;
+  /** If present, any contact detail but these is a doubt. */
+  readonly contacts?: readonly string[] | undefined;
+  readonly withholdsMinutes?: boolean;
+  /** From `taggedLinesIn`. */
+  readonly taggedLines?: ReadonlySet<string>;
+}
+
+export const publicComment = "<!-- public -->";
+
+const publicMark = /\s*<!-- *public *-->|\s# public\s*$/g;
+
+export const withoutPublicMarks = (text: string): string => text.replace(/ ?<!-- *public *-->/g, "");
+
+/** Word processors escape a comment's marks or turn its hyphens into a dash. Some authors abuse a link's definition. */
+const commentMark =
+  /<\\?!\\?(?:-\\?-|\s?[–—])|(?<!\\)%%|\\%\\%|^\s*\[(?:\/\/|comment)\]:|^\s*\[[^\]]*\]:\s*(?:#|<>)\s+["'(]/;
+
+/** In a sentence, a tag in backticks is only mentioned. In code, these are an identifier or a comment on a key. */
+const mentionInProse = /(?<![\w`])`#private(?:\/\w+)?`(?=.*[\p{L}\p{N}])/giu;
+const mentionInCode = /#private(?:[A-Z]|[ _-]?keys?\b)/g;
+
+/** These fields say where a group meets, and the website treats them apart from text. */
+const locationField = /^["']?(?:where|call|id|site|ask)["']?\s*:.*(?:\n[ \t].*)*/gm;
+
+/** These fences hold prose, which a page shows. */
+const proseFence = /^(?:page|lab|figure|ad-)/;
+
+const knownCall = callTest([], []);
+
+interface Line {
+  readonly text: string;
+  /** The line without its code. Empty in a listing. */
+  readonly prose: string;
+  readonly place: "text" | "field" | "location" | "code";
+  readonly isAnswered: boolean;
+}
+
+/** A listing cannot hold the answer, so it takes the one on the line above it. */
+function markdownLines(source: string): readonly Line[] {
+  const { bodyOffset = 0, bodyLine = 0 } = findFrontMatter(source) ?? {};
+  const body = source.slice(bodyOffset);
+  const lines = splitIntoLines(source);
+  const blocks = /[`~$]/.test(body) ? readIntendedBlocks(body) : undefined;
+  const prose = [...lines.slice(0, bodyLine), ...(blocks ? linesWithoutCode(body, blocks) : lines.slice(bodyLine))];
+  const fields = splitIntoLines(
+    source.slice(0, bodyOffset).replace(locationField, (field) => field.replace(/.+/g, "")),
+  );
+  const code = new Set<number>();
+  const answered = new Set<number>();
+  for (const block of allBlocks(blocks ?? [])) {
+    if (block.kind !== "fence" && block.kind !== "formula") continue;
+    const isAnswered = lines[bodyLine + block.start - 1]?.replace(/^[\s>]*/, "") === publicComment;
+    for (const at of linesOfBlock(block).map((line) => bodyLine + line)) {
+      const line = lines[at] ?? "";
+      if (isAnswered) answered.add(at);
+      if (block.kind === "formula") prose[at] = line.replace(/(?<!\\)%(?=\s*\w)/, "%%");
+      else if (proseFence.test(block.info)) prose[at] = line;
+      else if (isDiagram(block.info)) prose[at] = /(?<!\})%%(?!\{)/.test(line) ? "%%" : "";
+      else code.add(at);
+    }
+  }
+  return lines.map((text, at) => ({
+    text,
+    prose: prose[at] ?? "",
+    place: code.has(at) ? "code" : at >= bodyLine ? "text" : fields[at] === text ? "field" : "location",
+    isAnswered: answered.has(at) || text.search(publicMark) >= 0,
+  }));
+}
+
+const plainLine = (text: string): Line => ({ text, prose: text, place: "code", isAnswered: false });
+
+/** An answer settles a guess. A tag or a comment is no guess, except in a listing. */
+function doubtAbout({ text, prose, place, isAnswered }: Line, rules: GateRules): DoubtKind | undefined {
+  const { isPlain, hasCall = knownCall, contacts, withholdsMinutes, taggedLines } = rules;
+  if (text.trim() === "" || (isAnswered && place === "code")) return undefined;
+  if (hasPrivateTag(text.replace(place === "code" ? mentionInCode : mentionInProse, ""))) return "tag";
+  if (!isPlain && commentMark.test(withoutSyntaxComments(prose.replace(publicMark, "")))) return "comment";
+  if (isAnswered) return undefined;
+  if (hasPrivateLabel(prose, place === "field")) return "label";
+  if (place === "location") return undefined;
+  if (hasCall(text)) return "call";
+  if (taggedLines?.has(lettersAndDigits(text))) return "repeat";
+  if (withholdsMinutes && place === "text" && looksLikeMinutes(prose)) return "minutes";
+  return contacts && findContactDetails(prose).some((each) => !contacts.includes(each)) ? "contact" : undefined;
+}
+
+export function findDoubts(text: string, rules: GateRules = {}): readonly LineDoubt[] {
+  const lines = rules.isPlain ? splitIntoLines(text).map(plainLine) : markdownLines(text);
+  return lines.flatMap((each, line) => {
+    const kind = doubtAbout(each, rules);
+    return kind === undefined ? [] : { line, kind };
+  });
+}
+
+export const passesGate = (text: string, rules?: GateRules): boolean => findDoubts(text, rules).length === 0;
+
+/** A shorter line may recur by chance. */
+const lineLettersMin = 12;
+
+/** Returns the letters of the lines that are tagged in `texts`, so that an untagged copy is noticed. */
+export const taggedLinesIn = (texts: readonly string[]): ReadonlySet<string> =>
+  new Set(
+    texts
+      .flatMap((text) => (hasPrivateTag(text) ? splitIntoLines(text).filter(hasPrivateTag) : []))
+      .map((line) => lettersAndDigits(withoutPrivateTags(line)))
+      .filter(({ length }) => length >= lineLettersMin),
+  );
+
+/** None quotes the text, because it may end up in a public build log, or reach an assistant. */
+export const doubtReasons: Readonly<Record<DoubtKind, string>> = {
+  tag: "This is tagged as private.",
+  comment: "This has a comment, and comments are never published.",
+  label: "This looks private.",
+  call: "This looks like a call's address or a passcode.",
+  contact: "This has an email address, a telephone number or an internal link.",
+  minutes: "This looks like minutes, which this season does not publish.",
+  repeat: "The same line is private elsewhere.",
+};
+
+export const describeDoubt = (path: string, { line, kind }: LineDoubt): string =>
+  `${path}:${line + 1}: ${doubtReasons[kind]}`;
+
+/** Stops a way out. Throws one "FILE:LINE: reason" line for each doubt of a session or a season. */
+export function refuseDoubts({ doubts = [] }: { readonly doubts?: readonly FileDoubt[] | undefined }): void {
+  if (doubts.length === 0) return;
+  const advice = "A file goes out whole or not at all. To take its private text out, run Move Private Text.";
+  throw new Error([...doubts.map((doubt) => describeDoubt(doubt.file, doubt)), advice].join("\n"));
+}

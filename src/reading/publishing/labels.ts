@@ -1,0 +1,56 @@
+// Recognises the labels, other than our tag, that an author may expect to hold text back, and the titles of minutes.
+// These are guesses, so they only raise doubts.
+import { editDistance } from "../closest-match";
+
+/** The title of a section, a folded part, a callout or a file, a line in bold, or a label of a few words. */
+const titlePattern =
+  /^[\s>]*(?:#+ |:{3,}\s*(?!\s|point\b)\w+|\[!\w+\][+-]?|!!!(?: note)?|.*<summary>)([^<]*)|^title:(.*)|^[\s>]*(?:\*\*|__)([^*_]+)(?:\*\*|__):?\s*$|^[\s>*_([-]*((?:[\w'’-]+ ){0,4}[\w-]+)[*_]*:(?!\/)|^\s*(\w+(?: \w+)?)\s*$/;
+
+const titleOf = (line: string): string => titlePattern.exec(line)?.slice(1).join("").trim() ?? "";
+
+const restricted = String.raw`private|confidential|(?:internal|members|organi[sz]ers|staff)[ -]only`;
+
+/** “Private” also starts the subjects of papers, such as private keys and confidential computing. */
+const privateTitle = new RegExp(
+  String.raw`\b(?:${restricted})\b(?![ -]\p{L})|\b(?:private|confidential|internal) (?:notes?|comments?|matters|remarks|discussion)\b|^\W*(?:private|confidential) (?!(?:key|cloud|blockchain|network|computing|inference|learning|aggregation|messaging|memory|cache|state|variable|field|channel|log)s?\b)\p{L}+\P{L}*$`,
+  "iu",
+);
+
+export const saysPrivate = (title: string): boolean => privateTitle.test(title);
+
+const otherMarks = [
+  /(?<=^|\s)\\?#(?:[\w-]+\/)*(?:confidential|secret|sensitive|personal|internal|draft|hidden|unpublished|nda|priv|(?:no|do-?not|dont)[_-]?(?:publish|share))(?![\w-])/i,
+  /\b(?:PRIVATE|CONFIDENTIAL|INTERNAL ONLY)\b(?! KEY)/,
+  new RegExp(
+    String.raw`[([{<]!?(?:${restricted})[)\]}>]|(?:^|[,;\t|])\s*"?(?:${restricted})"?\s*(?:[,;\t|]|$)(?! \w)`,
+    "i",
+  ),
+  /\[\[(?:private\/|secret\]\])|\[!secret\]|(?<!\w)@private\b|class="private"|#\+begin_comment|🔒|＃private|\bprivate#(?!\w)|\S\s+#\s+private\W*$/iu,
+  /^\W*(?:status|visibility|access|privacy|tags?)\W(?:.*,)?\W*(?:private|confidential|draft)\W*(?:,|$)|^\W*draft\W+(?:true|yes)\b|\b(?:publish|share)::\s*(?:false|no)\b/i,
+  // With a subject, this describes a paper's authors.
+  /(?<!\b(?:they|authors|we) )\b(?:do not|don['’]t) publish\b|\bnot for (?:publication|the (?:web)?site)\b/i,
+  /<\w[^<>]*(?:display:\s*none|\shidden[\s>])/i,
+];
+
+/** Recognises a tag with one slip in it, such as "#privat" or "#pirvate". */
+const hasMistypedTag = (text: string): boolean =>
+  (text.match(/(?<=#)\p{L}{6,8}(?![\p{L}-])/gu) ?? []).some((tag) => editDistance(tag.toLowerCase(), "private") === 1);
+
+/** In front matter, an entry of a list may have the properties that make a file private. */
+const privateProperty =
+  /^[\s-]*(?:private\s*:\s*["']?(?:true|yes)|tags?\s*:.*\bprivate\b|private\s*$)|[{,]\s*private:/i;
+
+export const hasPrivateLabel = (line: string, isField: boolean): boolean =>
+  (isField && privateProperty.test(line)) ||
+  saysPrivate(titleOf(line)) ||
+  hasMistypedTag(line) ||
+  otherMarks.some((mark) => mark.test(line));
+
+/** A duration, as in “Presentation (20 minutes)” or “Raft in ten minutes”, and “Minutes matter” are not minutes. */
+const minutesTitle =
+  /(?:^\W*(?:\d+[.)]\W*)?|[:(–—]\W*|\s-\s|\b(?:meeting|draft|our|the|group|session \d+|week['’]s|\d{4}|\d+[/.]\d+[/.]\d+|\d{4}-\d\d-\d\d|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|mon|tue|wed|thu|fri|sat|sun)[a-z]*(?: \d+)?)\s+)_*(?:minutes|meeting notes)[*_]*(?:\s*$|\s*[^\p{L}\s*_]|\s+(?:of|from|for|on|and(?! (?:hours|seconds|days))|by|taken|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|mon|tue|wed|thu|fri|sat|sun))/iu;
+
+export const saysMinutes = (title: string): boolean => minutesTitle.test(title);
+
+export const looksLikeMinutes = (line: string): boolean =>
+  /minutes|meeting notes/i.test(line) && (saysMinutes(titleOf(line)) || /^[\s>]*\\?\[!minutes\]/i.test(line));

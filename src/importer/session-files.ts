@@ -7,6 +7,7 @@ import type { Reading, Season, Session } from "../reading/model/session";
 import { isReadingTarget, isWebUrl, localPath } from "./text/links";
 import type { GroupPage, PageReading, PageSession } from "./page";
 import { normaliseWords } from "../reading/words";
+import { locationOf } from "./location";
 import { escapeAsParagraph } from "./paragraph";
 import { formatMinutes, minutesHeading } from "./minutes";
 import { assignPointIds } from "./merge/match-points";
@@ -99,7 +100,7 @@ function sessionText(
       ? []
       : [field("when", session.when ?? "not yet known")]),
     ...(session.minutes === undefined ? [] : [`minutes: ${session.minutes}`]),
-    ...(session.where === undefined ? [] : [field("where", session.where)]),
+    ...locationFields(session),
     ...(session.presenter === undefined ? [] : [field("presenter", session.presenter)]),
     ...(session.isOpenSlot === true ? ["openSlot: true"] : []),
     ...(session.slides === undefined ? [] : [field("slides", session.slides)]),
@@ -165,6 +166,8 @@ function readingYamlLines(
 }
 
 const field = (name: string, text: string): string => `${name}: ${quoteYaml(text)}`;
+export const locationFields = (session: Pick<PageSession, "where" | "kept">): readonly string[] =>
+  Object.entries(locationOf(session)).map(([name, text]) => field(name, text));
 const asItem = (lines: readonly string[]): string[] => lines.map((line, at) => `${at === 0 ? "  - " : "    "}${line}`);
 const list = <T>(name: string, items: readonly T[], fieldsOf: (item: T) => string[], empty: string[] = []): string[] =>
   items.length === 0 ? empty : [`${name}:`, ...items.map(fieldsOf).flatMap(asItem)];

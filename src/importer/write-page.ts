@@ -1,4 +1,5 @@
 // Writes a season as one Markdown page that can be imported again. Guides and the material below points are left out.
+import { joinLocation } from "../reading/publishing/location";
 import { formatMeeting, formatMeetingWithOffset, formatTimestamp } from "../reading/dates/meeting-text";
 import type { PublicSeason } from "../reading/publishing/privacy";
 import type { Reading, ReadingRole, Season, Session, NamedTimeZone } from "../reading/model/session";
@@ -57,10 +58,11 @@ function renderPage(season: Season, withYears: boolean): string {
 function section(session: Session, season: Season, withYears: boolean): string {
   const kept = extractKeptLines(session.body);
   const minutes = extractMinutes(session.body);
+  const location = joinLocation(session.where ?? (session.call && season.where), session.call);
   const fields = [
     field(fieldLabels.date, dateText(session, season.zones, withYears)),
     ...(session.minutes === undefined ? [] : [field(fieldLabels.length, `${session.minutes} minutes`)]),
-    ...(session.where === undefined ? [] : [field(fieldLabels.where, session.where)]),
+    ...(location === "" ? [] : [field(fieldLabels.where, location)]),
     ...(session.presenter === undefined ? [] : [field(fieldLabels.presenter, session.presenter)]),
     ...formatMaterial(session),
     ...mainReadings(session.readings),

@@ -30,6 +30,6 @@ export { editField, quoted, setField } from "./session/edit-front-matter";
 export { parseSession } from "./session/parse-session";
 export { Problems } from "./model/problem";
 export { findSeasonCopies, isMorePrivate, mergeSeasonCopy } from "./season/season-copies";
-export { damagedDetails, parseDetails, showingDetails } from "./season/members-only";
+export { damagedDetails, parseDetails, showingDetails, withStoredCalls } from "./season/members-only";
 export { duplicateIdProblems, readSeason } from "./season/read-season";
 export { sessionIdLookup } from "./session/season-ids";

@@ -64,7 +64,7 @@ export async function readMovedCalls(folder: string): Promise<readonly string[]>
   const details = parseDetails(await readText(join(folder, detailsFile)));
   if (details === undefined) throw new Error(`${folder}: ${damagedDetails}`);
   const listed = (await readText(join(projectRootOf(folder), callLinksFile)))?.match(/(?<=^Call link: ).*/gm) ?? [];
-  return [...listed, ...Object.values(details).flatMap(({ where }) => where ?? [])];
+  return [...listed, ...Object.values(details).flatMap(({ where, call }) => call ?? where ?? [])];
 }
 
 export const folderName = (folder: string): string => basename(resolve(folder));

@@ -55,7 +55,7 @@ async function findCalls(folder: string): Promise<string | undefined> {
   const texts = [["season.md", source], ...Object.entries(pages), ...files.map((file) => [file.fileName, file.source])];
   const names = texts.flatMap(([name = "", text = ""]) => (text.split("\n").some(isCall) ? name : []));
   if (names.length === 0) return undefined;
-  return `Anyone who can see the repository can read the call in ${joinList(names)}. Move it to “Room or call link” in the schedule.`;
+  return `Anyone who can see the repository can read the call in ${joinList(names)}. Move it to “Call link” in the schedule.`;
 }
 
 async function ignorePapers(project: string): Promise<string | undefined> {

@@ -36,6 +36,7 @@ const meeting = z.object({
   short: text,
   presenter: text,
   where: z.optional(text),
+  call: z.optional(text),
   notes: z.optional(text),
   papers: list(paper),
   day: z.union([day, z.literal("")]),
@@ -47,7 +48,8 @@ export const planSchema = z.object({
   title: text,
   where: text,
   ask: text,
-  /** A stored draft may lack these four. */
+  /** A stored draft may lack these five. */
+  call: z._default(text, ""),
   site: z._default(text, ""),
   book: z._default(text, ""),
   bookLink: z._default(text, ""),

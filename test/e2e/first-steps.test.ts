@@ -350,7 +350,7 @@ test("unsaved edits survive a reload, and saving keeps what was written in a fil
   const before = await savedPlanner();
   await chooseForRow(before, "Raft", "Swap with the next meeting");
   await before.getByRole("button", { name: "Time, place and website…" }).click();
-  await before.getByLabel("Room or call link").fill("Room 4");
+  await before.getByLabel("Room", { exact: true }).fill("Room 4");
   const raft = "sessions/winter-2037/1-raft.md";
   const byHand = `${read(raft).replace("readings:", "presenter: Ada # confirmed\nreadings:")}\nBring Figure 2.\n`;
   writeFileSync(inGroup(raft), byHand);

@@ -329,7 +329,7 @@ function parse(
   const season = source.season && shown("season.md", source.season);
   const parsed = typesetting.readSeason(season, source.folder.name, files, labIndex, preparsed);
   const damage = { line: 0, message: typesetting.damagedDetails, severity: "warning" } as const;
-  return details ? parsed : { ...parsed, problems: [...parsed.problems, damage] };
+  return details ? typesetting.withStoredCalls(parsed, details) : { ...parsed, problems: [...parsed.problems, damage] };
 }
 
 function entryOf({ folder }: SeasonSource, parsed: ParsedSeason, context: SeasonContext): SeasonEntry {

@@ -73,6 +73,7 @@ export function seasonEntry(parsed: SeasonContent, location: SeasonLocation, con
       labs: labIndex.forSession(session),
       page: (unfolded = [], prerendered = {}) =>
         typesetting.renderPage(season, session, problems, labIndex, {
+          showsCall: true,
           locale: "en-US",
           unfolded,
           ...prerendered,

@@ -4,12 +4,15 @@ import type { Season } from "../../reading/model/session";
 import { allWordsOccurIn } from "../../reading/words";
 import { quoteYaml } from "../../reading/yaml-string";
 import { fenceKeptLines, keptLinesHeading, extractKeptLines } from "../../reading/session/kept-lines";
+import { fieldsOf, locationIn } from "../../reading/season/members-only";
+import { quoted, setField } from "../../reading/session/edit-front-matter";
+import { locationOf } from "../location";
 import { extractMaterial } from "../material";
 import { minutesHeading } from "../minutes";
 import type { GroupPage } from "../page";
 import { escapeAsParagraph } from "../paragraph";
 import { readGroupPage } from "../read-page";
-import { type LinkResolver, seasonFiles } from "../session-files";
+import { type LinkResolver, locationFields, seasonFiles } from "../session-files";
 import { parentKey, splitIntoParts, type TextByKey, textByKey } from "../merge/file-parts";
 import type { Listing } from "../merge/match-sessions";
 
@@ -56,7 +59,9 @@ const moveKeptFields: Conversion = (text, base) => {
   const { minutes, where, presenter, kept, record } = session;
   const fields = [
     ...(minutes !== undefined && moved.includes("minutes") ? [`minutes: ${minutes}\n`] : []),
-    ...(where !== undefined && moved.includes("where") ? [`where: ${quoteYaml(where)}\n`] : []),
+    ...(where !== undefined && moved.includes("where")
+      ? locationFields({ where, kept: [] }).map((line) => `${line}\n`)
+      : []),
     ...(presenter !== undefined && moved.includes("presenter") ? [`presenter: ${quoteYaml(presenter)}\n`] : []),
   ];
   // Slides and minutes are left for the conversions that follow.
@@ -116,6 +121,15 @@ const unescapePoints: Conversion = (text, base) =>
       ? header + line
       : whole,
   );
+
+/** The call used to be in `where` or in an unplaced line. It moves only if one of the page's `versions` gives a call. */
+export function withCallField(text: string, ...versions: readonly string[]): string {
+  const { where, call } = locationIn(fieldsOf(text));
+  if (call !== undefined || versions.every((version) => fieldsOf(version).call === undefined)) return text;
+  const found = locationOf({ where, kept: extractKeptLines(text) });
+  const changed = Object.entries(found).filter(([name, value]) => name === "call" || value !== where);
+  return changed.reduce((result, [name, value]) => setField(name, quoted(value))(result), text);
+}
 
 /** Earlier releases dropped links to the group's own files, so a missing one was not deleted by the user. */
 export const wasDropped = (key: string, file: TextByKey): boolean =>

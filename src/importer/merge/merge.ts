@@ -1,8 +1,8 @@
 // A three-way merge of a re-imported file, part by part. In a conflict, the user's version stays until they choose.
 import { withLayoutOf, withoutDashes } from "./entry-layout";
 import { invalidFieldLine, parentKey, type FilePart, splitIntoParts, type TextByKey, textByKey } from "./file-parts";
-import { upgradeFile, wasDropped } from "../compat/session-files";
-import { withheldText } from "../../reading/publishing/calls";
+import { upgradeFile, wasDropped, withCallField } from "../compat/session-files";
+import { withheldText } from "../../reading/publishing/location";
 import { keptLinesHeading } from "../../reading/session/kept-lines";
 import { fillOmittedParts, mergeKeptLines, mergeProse } from "./omitted-parts";
 import { endingInBlankLine, keepingLineEndings, withLineFeeds } from "../../reading/lossless";
@@ -49,7 +49,8 @@ function mergeParts(
     if (next === before) return { text: file, differences: [] };
     throw new Error(`Its front matter has an error on line ${invalidLine}. Correct that, then import again.`);
   }
-  const now = before === undefined || file === before ? file : upgradeFile(file, before);
+  const upgraded = before === undefined || file === before ? file : upgradeFile(file, before);
+  const now = withCallField(upgraded, before ?? "", next);
   if ((now === before && !isOtherSource) || now === next) return { text: next, differences: [] };
   const [old = [], here = [], incoming = []] = [before ?? "", now, next].map(splitIntoParts).map(withoutDashes);
   const baseTexts = textByKey(old);
@@ -74,7 +75,7 @@ function mergeParts(
     if (key === `section ${keptLinesHeading}` && (isOtherSource || !same(text, was)))
       return [{ key, text: mergeKeptLines(text, is, isOtherSource ? "" : (was ?? "")) }];
     if (isOtherSource && /^(?:text|section )/.test(key)) return [{ key, text: mergeProse(text, is) }];
-    // Without the ignored file that holds a call, its placeholder is no edit of the group's.
+    // Without the ignored file that holds an older season's call, its placeholder is no edit of the group's.
     if (taken.has(key) || same(text, was) || (key === "where" && text.includes(withheldText)))
       return [{ key, text: is }];
     differences.push({ key, here: text, page: is, isNew: !same(is, was) });

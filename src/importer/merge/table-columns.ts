@@ -6,6 +6,7 @@ import { withColumnsOf } from "../../reading/planner/notes";
 import { inDateOrder, type Plan, type PlannedMeeting } from "../../reading/planner/plan";
 import { slotInZone } from "../../reading/planner/read-plan";
 import type { Season, Session } from "../../reading/model/session";
+import { locationOf } from "../location";
 import type { GroupPage, PageSession } from "../page";
 import { columnNames } from "../public-lines";
 import { isWebUrl } from "../text/links";
@@ -15,12 +16,13 @@ import type { PageVersions } from "./match-sessions";
 export const isTablePart = (key: string): boolean => /^(?:number|title|meeting|when|presenter|readings)\b/.test(key);
 
 function rowOf(row: PageSession, key: string, zone: string): PlannedMeeting {
-  const { title, meeting = "", presenter = "", where, readings, kept } = row;
+  const { title, meeting = "", presenter = "", readings, kept } = row;
   const papers = readings.flatMap(({ role, link = "", ...paper }) =>
     role === "related" ? [] : { ...paper, link: isWebUrl(link) ? link : "" },
   );
   const notes = kept.join("\n");
-  return { key, status: "planned", title, short: "", presenter, where, notes, papers, ...slotInZone(meeting, zone) };
+  const place = { ...locationOf(row), ...slotInZone(meeting, zone) };
+  return { key, status: "planned", title, short: "", presenter, notes, papers, ...place };
 }
 
 /** `keys` holds the meeting's key for each session of the page. */

@@ -3,7 +3,8 @@
 import { escapeRegExp, lettersAndDigits } from "../../base/text";
 import { findFrontMatter } from "../../reading/markdown/front-matter";
 import { detailsFile, ignoreFile, membersOnlyFolder } from "../../reading/publishing/audience";
-import { type CallTest, callTest, publicPart, withheldText } from "../../reading/publishing/calls";
+import { type CallTest, callTest, definiteCallTest } from "../../reading/publishing/calls";
+import { joinLocation, type Location, publicPart, splitLocation } from "../../reading/publishing/location";
 import { hasPrivateTag } from "../../reading/publishing/privacy";
 import { dayOffWithoutReason } from "../../reading/schedule/days-off";
 import {
@@ -14,6 +15,7 @@ import {
   fieldsOf,
   type FileDetails,
   formatDetails,
+  locationIn,
   parseDetails,
   publicValue,
   withDetails,
@@ -72,7 +74,7 @@ export function wholeTexts(stored: FileTexts): FileTexts {
 }
 
 interface Rules {
-  /** Never true for a season that publishes its calls. */
+  /** Never true on a mere guess, or for a season that publishes its calls. */
   readonly isCall: CallTest;
   readonly keepsCalls: boolean;
   /** Whether a text is from the imported page's prose, or from a column that is published. */
@@ -81,20 +83,24 @@ interface Rules {
   readonly isPagePrivate: boolean;
 }
 
-function rulesFor(whole: FileTexts, settings: Readonly<Record<string, unknown>>): Rules {
+function rulesFor(whole: FileTexts, settings: Readonly<Record<string, unknown>>, before: Details): Rules {
   const { text = "", corrections } = lastImport(whole);
   const page = readGroupPage(text, "", { corrections });
   // The page also holds the rows that the user has removed.
   const rows = corrections.removed?.length
     ? readGroupPage(text, "", { corrections: { ...corrections, removed: [] } })
     : page;
-  const ownPlaces = [...whole].flatMap(([name, file]) => (isSeasonText(name) ? fieldsOf(file).where : []));
-  const places = ownPlaces.filter((place) => typeof place === "string");
+  const calls = [...whole].flatMap(([name, file]) => (isSeasonText(name) && locationIn(fieldsOf(file)).call) || []);
   const keepsCalls = [settings.publish].flat().includes("call-links");
-  const isCall = keepsCalls ? () => false : callTest(places, [text], String(settings.ask ?? ""));
-  const hasCall = isCall(text) || rows.sessions.some(({ where = "" }) => isCall(where) || publicPart(where) !== where);
+  const ask = String(settings.ask ?? "");
+  const isDefinite = definiteCallTest(calls, [text], ask);
+  // Whatever has once been kept out of Git as a call stays out.
+  const moved = new Set(Object.values(before).flatMap(({ calls: paragraphs = [] }) => paragraphs));
+  // A guess is enough to store the page itself in the ignored folder, which takes nothing off the website.
+  const hasCall =
+    callTest(calls, [text], ask)(text) || rows.sessions.some(({ where = "" }) => splitLocation(where).call);
   return {
-    isCall,
+    isCall: (words) => !keepsCalls && (moved.has(words) || isDefinite(words)),
     keepsCalls,
     isPublic: publicLineTest(page),
     isPagePrivate: (hasCall && !keepsCalls) || hasExtraText(rows),
@@ -115,12 +121,11 @@ const paragraph = /^(?!#+ |:::|```|~~~|<!--)[^\S\n]*\S[^\n]*(?:\n(?!#+ |:::|```|
 
 /**
  * Takes out the imported paragraphs about a call. An invitation goes on after its link, so any later paragraph with an
- * address or a number goes too. What somebody wrote by hand stays, and the website withholds its section.
+ * address or a number goes too. What somebody wrote by hand stays, and publishing stops at it.
  */
 function withoutCallParagraphs(text: string, { isCall, isPublic }: Rules, calls: string[]): string {
   const { bodyOffset = 0 } = findFrontMatter(text) ?? {};
   const body = text.slice(bodyOffset);
-  if (!isCall(body)) return text;
   let callEnd: number | undefined;
   const rest = body.replace(paragraph, (words, at: number) => {
     const followsCall = callEnd !== undefined && !/^#+ /m.test(body.slice(callEnd, at));
@@ -133,19 +138,31 @@ function withoutCallParagraphs(text: string, { isCall, isPublic }: Rules, calls:
   return text.slice(0, bodyOffset) + rest;
 }
 
+/** Returns a file's room and call. A definite call in `where` joins the other, since the room is committed. */
+function separatedLocation(location: Location, isCall: CallTest): Location {
+  const { where = "", call } = location;
+  const split = splitLocation(where);
+  if (split.call === undefined || !isCall(where) || hasPrivateTag(where)) return location;
+  return { ...split, call: call?.includes(split.call) ? call : joinLocation(call, split.call) };
+}
+
 /** Text with a private tag stays in its file, because the tag may cover more than its own line. */
 function splitFile(name: string, whole: string, rules: Rules): readonly [string, FileDetails] {
   const { isCall, isPublic, keepsCalls, isPagePrivate } = rules;
   const values = fieldsOf(whole);
   const fields = callFields.flatMap((field) => {
     const value = values[field];
-    if (keepsCalls || typeof value !== "string" || hasPrivateTag(value) || publicPart(value) === value) return [];
-    return field === "where" || isCall(value) ? [[field, value] as const] : [];
+    if (typeof value !== "string" || hasPrivateTag(value) || publicPart(value) === value) return [];
+    return isCall(value) ? [[field, value] as const] : [];
   });
-  let text = fields.reduce((result, [field, value]) => {
-    const rest = publicValue(field, value);
-    return setField(field, rest === undefined ? undefined : quoted(rest))(result);
-  }, whole);
+  const { where, call } = keepsCalls ? {} : separatedLocation(locationIn(values), isCall);
+  const remains = fields.map(([field, value]) => [field, publicValue(field, value)]);
+  let text = Object.entries<string | undefined>({
+    ...Object.fromEntries(remains),
+    ...(call && { where, call: undefined }),
+  })
+    .filter(([field, rest]) => rest !== values[field])
+    .reduce((result, [field, rest]) => setField(field, rest === undefined ? undefined : quoted(rest))(result), whole);
   const isSeason = name === "season.md";
   const isExtra = (line: string): boolean =>
     !isPublic(line) && (!isSeason || (isPagePrivate && line !== dayOffWithoutReason(line)));
@@ -163,7 +180,10 @@ function splitFile(name: string, whole: string, rules: Rules): readonly [string,
     );
   const calls: string[] = [];
   text = keepingLineEndings(text, (source) => withoutCallParagraphs(source, rules, calls));
-  return [text, { ...Object.fromEntries(fields), ...(notes[0] && { notes }), ...(calls[0] && { calls }) }];
+  return [
+    text,
+    { ...(call && { call }), ...Object.fromEntries(fields), ...(notes[0] && { notes }), ...(calls[0] && { calls }) },
+  ];
 }
 
 export interface StoredChanges {
@@ -180,17 +200,14 @@ export function storedChanges(stored: FileTexts, whole: FileTexts): StoredChange
   const settings = fieldsOf(whole.get("season.md") ?? "");
   // Details that have once been kept out of Git do not return to it merely because the audience changes.
   if (settings.audience === "internal" && !stored.has(ignoreFile.name)) return { texts: changed(whole), notice: "" };
-  const rules = rulesFor(whole, settings);
   const before = detailsIn(stored);
+  const rules = rulesFor(whole, settings, before);
   const was = wholeTexts(stored);
   const details = new Map(Object.entries(before));
   const own = new Map([...whole].filter(([name]) => !records.includes(name)));
   const moved: string[] = [];
   for (const [name, text] of [...own].filter(([each]) => isSeasonText(each))) {
-    const [rest, taken] = splitFile(name, text, rules);
-    // Somebody has edited the public part of `where` by hand, which is no reason to forget the call.
-    const { where } = String(fieldsOf(rest).where).includes(withheldText) ? (before[name] ?? {}) : {};
-    const entry = { ...(where && { where }), ...taken };
+    const [rest, entry] = splitFile(name, text, rules);
     const isSame = JSON.stringify(entry) === JSON.stringify(before[name] ?? {});
     const old = stored.get(name);
     const wasExposed = old !== undefined && splitFile(name, old, rules)[0] !== old;

@@ -114,6 +114,7 @@ export async function importIntoTable<Location>(
   };
   if (merge.stored.size > 0) return table;
   // A new season takes the settings that the planner has suggested.
+  const { ask, site, where, call, audience } = before;
   const filesWith: TableImport["filesWith"] = (edited, taken) => {
     const texts = new Map(table.filesWith(edited, taken));
     if (parse(texts).zones.length === 0) texts.set("season.md", setZone(edited.zone)(texts.get("season.md") ?? ""));
@@ -121,7 +122,7 @@ export async function importIntoTable<Location>(
   };
   return {
     ...table,
-    plan: { ...table.plan, ask: before.ask, site: before.site, where: before.where, audience: before.audience },
+    plan: { ...table.plan, ask, site, where, call, audience },
     filesWith,
   };
 }

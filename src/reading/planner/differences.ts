@@ -15,7 +15,7 @@ export interface Sheet {
 
 interface Difference {
   readonly key: string;
-  readonly field: "meeting" | "date" | "paper" | "presenter" | "room" | "notes";
+  readonly field: "meeting" | "date" | "paper" | "presenter" | "room" | "call" | "notes";
   /** The meeting's name, followed by both values. */
   readonly text: string;
   /** Gives the plan the sheet's value. */
@@ -75,11 +75,11 @@ const quote = (text: string | undefined, noun: string): string => (text ? `“${
 /** An empty cell counts only if another row fills that column. */
 function compareCells(plan: Plan, meeting: PlannedMeeting, row: PlannedMeeting, sheet: Sheet): readonly Difference[] {
   const { key } = meeting;
-  const hasColumn = (field: "day" | "presenter" | "where"): boolean => sheet.rows.some((each) => each[field]);
+  const hasColumn = (field: "day" | "presenter" | "where" | "call"): boolean => sheet.rows.some((each) => each[field]);
   const isRetimed = row.time !== "" && row.time !== meeting.time;
   const slot = { day: row.day, time: row.time || (row.day && (meeting.time || plan.time)) };
   const notes = withColumnsOf(meeting.notes, row.notes, sheet.columns);
-  const text = (label: "presenter" | "room" | "notes", value = ""): Difference | false => {
+  const text = (label: "presenter" | "room" | "call" | "notes", value = ""): Difference | false => {
     const field = label === "room" ? "where" : label;
     const own = meeting[field] ?? "";
     const edit = { kind: "describe", key, field, text: value } as const;
@@ -101,6 +101,7 @@ function compareCells(plan: Plan, meeting: PlannedMeeting, row: PlannedMeeting, 
       }),
     hasColumn("presenter") && text("presenter", row.presenter),
     hasColumn("where") && row.where !== (meeting.where || plan.where) && text("room", row.where),
+    hasColumn("call") && row.call !== (meeting.call || plan.call) && text("call", row.call),
     text("notes", notes),
   ].filter((each) => each !== false);
 }

@@ -243,14 +243,15 @@ function extend({ start, rhythm, time, daysOff }: Plan, slots: readonly Slot[], 
 function move(
   plan: Plan,
   planned: readonly PlannedMeeting[],
-  slots: readonly (Slot & { where?: string | undefined })[],
+  slots: readonly (Slot & Pick<PlannedMeeting, "where" | "call">)[],
 ): Plan {
   const moved = planned.map((meeting, index) => {
-    const { day, time, where } = slots[index] ?? meeting;
-    if (day === "" || meeting.time === "" || (where || plan.where) === (meeting.where || plan.where))
-      return { ...meeting, day, time };
+    const { day, time, where, call } = slots[index] ?? meeting;
+    const isSamePlace =
+      (where || plan.where) === (meeting.where || plan.where) && (call || plan.call) === (meeting.call || plan.call);
+    if (day === "" || meeting.time === "" || isSamePlace) return { ...meeting, day, time };
     // Two meetings on one day differ only in their times.
-    return day === meeting.day ? { ...meeting, time, where } : { ...meeting, day };
+    return day === meeting.day ? { ...meeting, time, where, call } : { ...meeting, day };
   });
   return deal(plan, moved, moved);
 }

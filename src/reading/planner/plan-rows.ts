@@ -1,5 +1,6 @@
 // Writes a plan as rows that can be pasted into a spreadsheet, and from there back into the planner.
 import { collapseWhitespace } from "../../base/text";
+import { joinLocation } from "../publishing/location";
 import type { Public } from "../publishing/privacy";
 import { splitNotes } from "./notes";
 import { inDateOrder, type Plan, type PlannedMeeting } from "./plan";
@@ -14,11 +15,11 @@ export function formatRows(
   { meetings, daysOff }: Public<Pick<Plan, "meetings" | "daysOff">>,
   noteColumns: readonly string[],
 ): string {
-  const cellsOf = ({ status, title, presenter, papers, where = "", notes }: PlannedMeeting): readonly string[] => [
+  const cellsOf = ({ status, title, presenter, papers, where, call, notes }: PlannedMeeting): readonly string[] => [
     status === "cancelled" ? `Cancelled: ${title}` : title,
     presenter,
     papers[0]?.link ?? "",
-    where,
+    joinLocation(where, call),
     ...splitNotes(notes, noteColumns).flatMap(({ column, text }) => (column === "" ? [] : text)),
   ];
   const rows = inDateOrder([

@@ -43,8 +43,9 @@ export interface PlannedMeeting extends Slot {
   readonly title: string;
   readonly short: string;
   readonly presenter: string;
-  /** Its own room or call link, if it is not the season's. */
+  /** Its own room and call, if they are not the season's. */
   readonly where?: string | undefined;
+  readonly call?: string | undefined;
   /** The session's kept lines, such as "Notes: Bring lunch". */
   readonly notes?: string | undefined;
   /** The assigned readings. */
@@ -52,8 +53,8 @@ export interface PlannedMeeting extends Slot {
 }
 
 /** The texts of season.md that the planner edits, by field name. */
-export const seasonTexts = ["group", "title", "where", "ask", "site", "book", "bookLink", "bookFile"] as const;
-export const meetingTexts = ["title", "short", "presenter", "where"] as const;
+export const seasonTexts = ["group", "title", "where", "call", "ask", "site", "book", "bookLink", "bookFile"] as const;
+export const meetingTexts = ["title", "short", "presenter", "where", "call"] as const;
 export type MeetingText = (typeof meetingTexts)[number] | "notes";
 
 export interface Plan extends Readonly<Record<(typeof seasonTexts)[number], string>> {
@@ -87,6 +88,7 @@ export const emptyPlan = (today: string, zone: string): Plan => ({
   group: "",
   title: `Season ${addDays(today, 7).slice(0, 4)}`,
   where: "",
+  call: "",
   ask: "",
   site: "",
   book: "",

@@ -27,12 +27,13 @@ export function readPlan(season: Season, zones: readonly string[], now: number):
   while (start < today) start = dayAfter(start, rhythm);
   const upcoming = held.filter(({ status }) => status === "planned");
   const time = commonest((upcoming.length > 0 ? upcoming : held).flatMap((each) => each.time || []));
-  const { group, title, where = "", ask = "", site = "", audience, publish } = season;
+  const { group, title, where = "", call = "", ask = "", site = "", audience, publish } = season;
   const { title: book = "", link: bookLink = "", file: bookFile = "" } = season.book ?? {};
   return {
     group,
     title,
     where,
+    call,
     ask,
     site,
     book,
@@ -55,7 +56,7 @@ function commonest(texts: readonly string[]): string {
 }
 
 function meetingOf(session: Session, slot: Slot, today: string): PlannedMeeting {
-  const { fileName: key, number, title, short = "", presenter = "", where, readings } = session;
+  const { fileName: key, number, title, short = "", presenter = "", where, call, readings } = session;
   const notes = extractKeptLines(session.body).join("\n") || undefined;
   const status = !isMeeting(session) ? "cancelled" : slot.day !== "" && slot.day < today ? "past" : "planned";
   const papers = readings
@@ -70,6 +71,7 @@ function meetingOf(session: Session, slot: Slot, today: string): PlannedMeeting 
     short,
     presenter,
     where,
+    call,
     notes,
     papers,
     ...slot,

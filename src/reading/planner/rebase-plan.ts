@@ -22,6 +22,7 @@ const meetingLabels = [
   ["short", "the name"],
   ["presenter", "the presenter"],
   ["where", "the room"],
+  ["call", "the call"],
   ["notes", "the notes"],
   ["day", "the date"],
   ["time", "the time"],
@@ -110,7 +111,8 @@ export function rebasePlan(base: Plan, plan: Plan, current: Plan, givesWay = fal
   const rebased = {
     group: merge("group", "the group"),
     title: merge("title", "the season"),
-    where: merge("where", "the room or call link"),
+    where: merge("where", "the room"),
+    call: merge("call", "the call"),
     ask: merge("ask", "the address"),
     site: merge("site", "the website’s address"),
     zone: merge("zone", "the time zone"),

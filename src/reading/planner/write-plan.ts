@@ -45,6 +45,7 @@ export function newSeasonChanges(plan: Plan, id: string, uid: string): readonly 
     group: "",
     title: "",
     where: "",
+    call: "",
     ask: "",
     site: "",
     book: "",

@@ -41,7 +41,8 @@ export function splitLocation(location: string): Location {
 }
 
 /** Writes both fields as one cell, which `splitLocation` reads back. */
-export const joinLocation = ({ where, call }: Location): string => [where, call].filter(Boolean).join(", ");
+export const joinLocation = (where: string | undefined, call: string | undefined): string =>
+  [where, call].filter(Boolean).join(", ");
 
 /** Returns a meeting's call, which an older season gives in `where`. */
 export function callOf(season: Pick<Season, "where" | "call">, session: Location): string | undefined {

@@ -91,7 +91,7 @@ function eventLines(
   const description = parts.filter((part) => part !== "").join("\n\n");
   const where = session.where ?? season.where;
   const call = callOf(season, session) ?? "";
-  const location = where?.includes(call) ? where : joinLocation({ where: where ?? "", call });
+  const location = where?.includes(call) ? where : joinLocation(where, call);
   // A call link is the most useful URL, followed by the session's web page and then the paper.
   const link = firstUrl(call) ?? page ?? main.find((reading) => reading.link !== undefined)?.link;
   const title = withNumber(session, session.title);

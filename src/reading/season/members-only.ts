@@ -5,17 +5,18 @@ import { isObject } from "../../base/json";
 import { endingInBlankLine } from "../lossless";
 import { findFrontMatter } from "../markdown/front-matter";
 import { detailsFile } from "../publishing/audience";
-import { publicPart } from "../publishing/calls";
+import { type Location, publicPart, splitLocation, withheldText } from "../publishing/location";
 import { dayOffWithoutReason } from "../schedule/days-off";
 import { quoted, setField } from "../session/edit-front-matter";
 import { extractKeptLines, fenceKeptLines, setKeptLines } from "../session/kept-lines";
+import type { ParsedSeason } from "./read-season";
 
-/** The fields in which a schedule may give a call. */
-export const callFields = ["where", "description", "title", "when", "presenter", "slides", "recording"] as const;
+/** The other fields in which a schedule may give a call. */
+export const callFields = ["description", "title", "when", "presenter", "slides", "recording"] as const;
 type CallField = (typeof callFields)[number];
 
-/** What was taken out of one file. */
-export interface FileDetails extends Readonly<Partial<Record<CallField, string>>> {
+/** What was taken out of one file. Only an older season has `where`, which holds both the room and the call. */
+export interface FileDetails extends Location, Readonly<Partial<Record<CallField, string>>> {
   /** Lines of the `page` block. */
   readonly notes?: readonly string[];
   /** Paragraphs, in the order of their placeholders. */
@@ -59,19 +60,35 @@ export function fieldsOf(text: string): Readonly<Record<string, unknown>> {
   }
 }
 
+export const locationIn = ({ where, call }: { readonly where?: unknown; readonly call?: unknown }): Location => ({
+  ...(isText(where) && { where }),
+  ...(isText(call) && { call }),
+});
+
 /** Returns what stays in a field whose call has been taken out. A link has nothing left. */
 export const publicValue = (field: CallField, value: string): string | undefined =>
   field === "slides" || field === "recording" ? undefined : publicPart(value);
 
+/** Returns a file's room and call, given its own fields. Whatever the file says supersedes what was taken out. */
+function restoredLocation(own: Location, details: FileDetails): Location {
+  if (details.where === undefined || !own.where?.includes(withheldText))
+    return { ...(details.call && { call: details.call }), ...own };
+  const { where, call } = splitLocation(details.where);
+  const edited = own.where.replace(withheldText, "").trim();
+  return { ...(call && { call }), ...own, where: (own.where === publicPart(details.where) && where) || edited };
+}
+
 /** Restores the fields that nobody has edited since, because an edit supersedes what was taken out. */
-function withFields(text: string, details: FileDetails, names: readonly CallField[]): string {
+function withFields(text: string, details: FileDetails): string {
   const fields = fieldsOf(text);
-  return names.reduce((result, name) => {
+  if (Object.keys(fields).length === 0) return text;
+  const restored = callFields.flatMap((name) => {
     const value = details[name];
-    if (value === undefined || Object.keys(fields).length === 0 || fields[name] !== publicValue(name, value))
-      return result;
-    return setField(name, quoted(value))(result);
-  }, text);
+    return value !== undefined && fields[name] === publicValue(name, value) ? [[name, value] as const] : [];
+  });
+  return [...restored, ...Object.entries(restoredLocation(locationIn(fields), details))]
+    .filter(([name, value]) => value !== fields[name])
+    .reduce((result, [name, value]) => setField(name, quoted(value))(result), text);
 }
 
 /** Returns a file as it would be if nothing had been taken out. Imports and the planner work on this text. */
@@ -79,7 +96,7 @@ export function withDetails(text: string, details: FileDetails | undefined): str
   if (details === undefined || text.trim() === "") return text;
   const { notes = [], calls = [] } = details;
   let next = 0;
-  const whole = withFields(text, details, callFields).replaceAll(callPlaceholder, (mark) => calls[next++] ?? mark);
+  const whole = withFields(text, details).replaceAll(callPlaceholder, (mark) => calls[next++] ?? mark);
   if (notes.length === 0) return whole;
   const replaced = new Set([...notes, ...notes.map(dayOffWithoutReason)]);
   return setKeptLines([...extractKeptLines(whole).filter((line) => !replaced.has(line)), ...notes])(whole);
@@ -90,18 +107,29 @@ const shownHeading = "## For members only";
 /** Returns a file as members see it. Every line keeps its number, so that problems still point at it. */
 export function showingDetails(text: string, details: FileDetails | undefined): string {
   if (details === undefined) return text;
-  const { where, notes = [], calls = [] } = details;
-  // A long value with line breaks would be written on several lines.
-  const placed = where ? withFields(text, { where: where.replace(/\s*\n\s*/g, " ") }, ["where"]) : text;
+  const { notes = [], calls = [] } = details;
   const blocks = [...calls, ...(notes.length === 0 ? [] : [fenceKeptLines(notes)])];
-  return blocks.length === 0 ? placed : `${endingInBlankLine(placed)}${[shownHeading, ...blocks].join("\n\n")}\n`;
+  return blocks.length === 0 ? text : `${endingInBlankLine(text)}${[shownHeading, ...blocks].join("\n\n")}\n`;
 }
 
-/** Undoes `showingDetails` in a parsed session or season. */
-export function withoutShownDetails<Part extends { readonly where?: string; readonly body: string }>(
+/** Gives members the calls that are kept out of Git. A field added to the text would shift the lines below it. */
+export function withStoredCalls(parsed: ParsedSeason, details: Details): ParsedSeason {
+  const restore = <Part extends Location & { readonly publicVersion?: Location }>(part: Part, name: string): Part => {
+    const stored = details[name];
+    if (stored === undefined) return part;
+    const publicVersion = part.publicVersion && restore(part.publicVersion, name);
+    return { ...part, ...restoredLocation(locationIn(part), stored), ...(publicVersion && { publicVersion }) };
+  };
+  const sessions = parsed.sessions.map((each) => ({ ...each, session: restore(each.session, each.session.fileName) }));
+  const season = { ...restore(parsed.season, "season.md"), sessions: sessions.map(({ session }) => session) };
+  return { ...parsed, season, sessions };
+}
+
+/** Undoes `showingDetails` in a parsed session or season, and omits its call. */
+export function withoutShownDetails<Part extends Location & { readonly body: string }>(
   part: Part,
   keepsCalls: boolean,
 ): Part {
   const [body = ""] = part.body.split(`\n${shownHeading}\n`);
-  return { ...part, body, ...(part.where && !keepsCalls && { where: publicPart(part.where) }) };
+  return { ...part, body, ...(!keepsCalls && { where: splitLocation(part.where ?? "").where, call: undefined }) };
 }

@@ -165,7 +165,7 @@ test("a season is imported, corrected and kept in step with its sheet", async ()
 
   await step("a row shows and edits its room and notes, and can be removed after saving", async () => {
     await planner.getByText("Ask first").click();
-    await planner.getByLabel("Room or call link").fill("Room 5C");
+    await planner.getByLabel("Room", { exact: true }).fill("Room 5C");
     await planner.getByLabel("Notes (on the website)").fill("");
     await chooseForRow(planner, "Chubby", "Remove this row");
     await save();
@@ -241,7 +241,7 @@ test("a sheet's calls stay out of Git but in view, and its dates wait for their 
   expect(committed()).not.toContain("SECRET");
 
   await planner.getByText("B12").click();
-  await planner.getByLabel("Room or call link").fill("https://meet.example/SECRET3");
+  await planner.getByLabel("Call link", { exact: true }).fill("https://meet.example/SECRET3");
   await planner.getByRole("button", { name: "Save changes" }).click();
   await planner.getByText("Everything is saved.").waitFor();
   expect(committed()).not.toContain("SECRET");

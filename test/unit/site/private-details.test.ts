@@ -6,6 +6,9 @@ import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { writeSeason } from "../../../src/cli/write-season";
 import { importSource } from "../../../src/importer/season/source";
+import { callOf } from "../../../src/reading/publishing/location";
+import { fieldsOf, parseDetails, withStoredCalls } from "../../../src/reading/season/members-only";
+import { readSeason } from "../../../src/reading/season/read-season";
 import { redactSeason } from "../../../src/site/private-text";
 import { createLabRegistry } from "../../../src/site/read-labs";
 import { readSeasonFolder } from "../../../src/site/read-season-folder";
@@ -41,6 +44,13 @@ function repository() {
       const other = repository();
       for (const path of committable()) cpSync(join(root, path), join(other.root, path));
       return other;
+    },
+    /** The first session's room and call, as the editor shows them to a member. */
+    location: () => {
+      const files = [{ fileName: "1-leases.md", source: read("1-leases.md") }];
+      const parsed = readSeason(read("season.md"), "club", files, createLabRegistry([]));
+      const { season } = withStoredCalls(parsed, parseDetails(read(details))!);
+      return [season.sessions[0]!.where, callOf(season, season.sessions[0]!)];
     },
     published: async () => {
       const labs = createLabRegistry([]);
@@ -105,6 +115,67 @@ it.each([
   expect(club.read(details)).toContain("SECRETNEW");
   expect(club.read(details)).not.toMatch(/SECRET[2-5]/);
   expect(await keepOutOfGit([club.folder])).toEqual([]);
+});
+
+const map = "https://maps.app.goo.gl/AbC123";
+const row = (cells: string, columns = "Where"): string => `Date,Paper,${columns}\n2099-01-05,Leases,${cells}\n`;
+
+it.each([
+  [row(`"Library, ${map}, or ${call}"`), `Library, ${map}`, call],
+  [row("https://calls.example/club"), "Online", "https://calls.example/club"],
+  [row(`${call},Attic`, "Zoom,Room"), "Attic", call],
+  [row(call, "Call link"), undefined, call],
+])("commits the room of %j whole, and gives members its call", async (text, where, link) => {
+  const club = repository();
+  await club.import(text);
+  expect(fieldsOf(club.read("1-leases.md")).where).toBe(where);
+  expect(club.committed()).not.toContain(link);
+  expect(parseDetails(club.read(details))?.["1-leases.md"]?.call).toBe(link);
+  expect(club.location()).toEqual([where, link]);
+});
+
+it("moves no paragraph on a guess", async () => {
+  const club = repository();
+  const welcome = "Welcome. Chat with us at https://discord.gg/abcdefg between meetings.";
+  await club.import(`# Club\n\n${welcome}\n\n## 5 January 2099\n\n[Leases](https://papers.example/l.pdf)\n`);
+  expect(club.read("season.md")).toContain(welcome);
+});
+
+it("moves a call that was typed into the room, but leaves any other link there", async () => {
+  const club = repository();
+  await club.import(row("Attic"));
+  club.edit("1-leases.md", "Attic", `Attic or ${call}`);
+  club.edit("season.md", "---\n", "---\nwhere: Hall, see https://club.example/directions\n");
+  await keepOutOfGit([club.folder]);
+  expect(club.committed()).not.toContain("zoom");
+  expect(club.read("season.md")).toContain("Hall, see https://club.example/directions");
+  expect(club.location()).toEqual(["Attic", call]);
+});
+
+const oldCall = "https://calls.example/SECRET1";
+
+it.each([
+  ["in the ignored file", "Attic (call link not published)", `Attic, or ${oldCall}`, "Attic"],
+  ["whose room was edited", "Cellar (call link not published)", `Attic, or ${oldCall}`, "Cellar"],
+  ["in its own file", `Attic, or ${oldCall}`, undefined, `Attic, or ${oldCall}`],
+])("opens an older season's `where` %s, which then follows its page", async (_, committed, ignored, shown) => {
+  const club = repository();
+  await club.import(row(`"Attic, or ${oldCall}"`));
+  club.edit("1-leases.md", '"Attic"', JSON.stringify(committed));
+  club.write(details, ignored ? `1-leases.md:\n  where: ${ignored}\n` : "");
+  expect(club.location()).toEqual([shown, oldCall]);
+  const isEdited = shown === "Cellar";
+  expect((await club.import(row('"Hall, or https://calls.example/SECRET2"'))).includes("differs")).toBe(isEdited);
+  expect(club.location()).toEqual([isEdited ? "Cellar" : "Hall", "https://calls.example/SECRET2"]);
+  expect(club.committed()).not.toMatch(/SECRET|not published/);
+});
+
+it("gives an older season the call from its sheet's column", async () => {
+  const club = repository();
+  await club.import(row(`Attic,${oldCall}`, "Room,Zoom"));
+  club.edit(details, `  call: ${oldCall}\n`, "");
+  expect(await club.import(row(`Attic,${call}`, "Room,Zoom"))).not.toContain("differs");
+  expect(club.location()).toEqual(["Attic", call]);
 });
 
 it("gives a member without the ignored files the same website, and lets them import", async () => {

@@ -248,11 +248,11 @@ class PlannerPanel {
     const { today, place } = hereAndNow();
     const blank = emptyPlan(today, place);
     const previous = (await this.#ownSeasons()).findLast(({ season }) => season.group !== "");
-    const { group, where, ask, site, zone, time, rhythm, audience } = previous
+    const { group, where, call, ask, site, zone, time, rhythm, audience } = previous
       ? (await readStoredSeason(previous)).plan
       : blank;
     return {
-      plan: { ...blank, group, where, ask, site, zone, time, rhythm, audience: audience ?? "public" },
+      plan: { ...blank, group, where, call, ask, site, zone, time, rhythm, audience: audience ?? "public" },
       sessions: [],
     };
   }

@@ -53,7 +53,8 @@ export function MeetingDetails(props: MeetingProps): JSX.Element {
             change={(value) => edit({ kind: "date", key, slot: { day, time: value } })}
           />
         )}
-        {text("Room or call link", "where", state.plan.where)}
+        {text("Room", "where", state.plan.where)}
+        {text("Call link", "call", state.plan.call)}
         {text("Short name", "short")}
       </div>
       <NoteFields {...props} />

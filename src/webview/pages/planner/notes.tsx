@@ -52,11 +52,12 @@ export function NoteFields({ meeting: { key, notes }, rules, actions }: MeetingP
 }
 
 /** Clicking a note opens the row's details, as its menu does. */
-export function RowNotes({ meeting: { key, where, notes }, rules, actions }: MeetingProps): JSX.Element {
+export function RowNotes({ meeting: { key, where, call, notes }, rules, actions }: MeetingProps): JSX.Element {
   const shown = splitNotes(notes, rules.columns).filter(({ text }) => text !== "");
   return (
     <p class="notes" onClick={() => actions.unfold(key)}>
       {where && <small>{where}</small>}
+      {call && !notes?.includes(call) && <small>{call}</small>}
       {shown.map((note) => (
         <small key={note.column} title={note.text}>
           <span class="tag">{rules.isPublic(note) ? "On the website" : "Not on the website"}</span>{" "}

@@ -122,12 +122,15 @@ function Settings(props: PlannerProps): JSX.Element {
     <>
       <WhenFields {...props} />
       <div class="fields contact">
+        <TextField label="Room" placeholder="Optional" hint="This appears on the website." {...bind(props, "where")} />
         <TextField
-          label="Room or call link"
-          placeholder="Optional"
-          hint="A public season keeps a call link off its website and out of Git."
-          {...bind(props, "where")}
+          label="Call link"
+          placeholder="Optional, with any passcode"
+          hint="A public season keeps it off its website and out of Git."
+          {...bind(props, "call")}
         />
+      </div>
+      <div class="fields contact">
         <TextField
           label="Members send questions to"
           placeholder="An email address, or a link to a chat channel"

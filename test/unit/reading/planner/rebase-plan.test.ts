@@ -41,7 +41,8 @@ function expectMerged(edit: (value: string) => Plan, [mine, theirs]: readonly [s
 it.each([
   ["group", "A", "B", ["the group “B”"]],
   ["title", "A", "B", ["the season “B”"]],
-  ["where", "A", "B", ["the room or call link “B”"]],
+  ["where", "A", "B", ["the room “B”"]],
+  ["call", "A", "B", ["the call “B”"]],
   ["ask", "A", "B", ["the address “B”"]],
   ["zone", "Asia/Tokyo", "Europe/Oslo", ["the time zone “Europe/Oslo”"]],
   ["audience", "public", "internal", ["the website’s audience “internal”"]],

@@ -78,7 +78,7 @@ it.each([
   ["Attic, door code 4471", "Attic", "door code 4471"],
 ])("splits %j into %j and %j", (location, where, call) => {
   expect(splitLocation(location)).toEqual({ where, call });
-  expect(splitLocation(joinLocation(splitLocation(location)))).toEqual({ where, call });
+  expect(splitLocation(joinLocation(where, call))).toEqual({ where, call });
 });
 
 it.each([

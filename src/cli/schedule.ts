@@ -163,7 +163,7 @@ function formatText(page: GroupPage): string {
 export function checkSchedule(json: string): string {
   const result = parseSchedule(json);
   if ("errors" in result) throw new Error(["The schedule is not valid.", ...result.errors].join("\n"));
-  const { text, privateLines } = publicSource(json);
+  const { text, privateLines } = publicSource(json, "schedule");
   const page = readGroupPage(text, "Untitled");
   const verdict =
     findingsOf(page).length > 0 ? "The schedule matches the schema, but needs correcting." : "The schedule is valid.";

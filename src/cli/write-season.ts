@@ -11,10 +11,9 @@ import { readGroupPage } from "../importer/read-page";
 import { seasonFolderName } from "../importer/session-files";
 import { findDifferences, followSheet } from "../reading/planner/differences";
 import { describeDoubleBookings } from "../reading/planner/review-plan";
+import { passesGate } from "../reading/publishing/gate";
 import { withoutSyntaxComments } from "../reading/publishing/comments";
-import { hasPrivateMarks, publicSession } from "../reading/publishing/privacy";
-import { withoutPrivateParts } from "../reading/publishing/private-fields";
-import { withheldTest } from "../reading/publishing/withheld-passages";
+import { isPrivateFile } from "../reading/publishing/private-files";
 import { readSeason } from "../reading/season/read-season";
 import type { Season } from "../reading/model/session";
 import { isSessionFile } from "../reading/session/session-file";
@@ -35,15 +34,10 @@ interface ImportResult {
   readonly report: string;
 }
 
-const privatePlaceholder = "(private text)";
+/** The report may end up in a public build log, so it quotes no file that has private text. */
+const hasPrivateText = (text = ""): boolean => isPrivateFile(text) || !passesGate(text, { hasCall: () => false });
 
-/** Returns a function that replaces a text which quotes a private part of `files`. */
-function concealer(files: readonly string[]): (text: string) => string {
-  const isWithheld = withheldTest(files.join("\n"), files.map((file) => withoutPrivateParts(file)).join("\n"));
-  // A report sets a short value, such as a name, among words of its own.
-  const quotes = (text: string): boolean => [text, ...text.split(/\s+/)].some(isWithheld);
-  return (text) => (hasPrivateMarks(text) || quotes(text) ? privatePlaceholder : text);
-}
+const privatePlaceholder = "(private text)";
 
 interface ImportChoices {
   /** The page wins every difference. */
@@ -84,18 +78,25 @@ export async function writeSeason(
   const plan = usesSheet ? followSheet(table.plan, sheet) : table.plan;
   const texts = table.filesWith(plan, usesSheet ? table.conflicts : []);
   const { texts: written, notice } = storedChanges(merge.onDisk, texts);
-  const own = [...merge.stored, ...texts].filter(([name]) => /^(?!group-page\.).*\.md$/i.test(name));
-  const conceal = concealer(own.map(([, text]) => text));
+  const isMarked = (name: string): boolean => [merge.stored, texts].some((files) => hasPrivateText(files.get(name)));
+  const marked = plan.meetings.filter(({ key }) => isMarked(key));
+  const conceal = (quote: string): string =>
+    marked.some(({ title, short }) => [title, short].includes(quote.slice(1, -1))) ? privatePlaceholder : quote;
   const differences = [
-    ...findDifferences(plan, sheet).map(({ text }) => `  ${text.replaceAll("\n", "; ").replace(clause, conceal)}`),
-    ...(usesSheet ? [] : describeConflicts(table.conflicts, conceal)),
+    ...findDifferences(plan, sheet).map(({ key, field, text }) => {
+      const meeting = marked.find((each) => each.key === key);
+      return meeting
+        ? `  Session ${meeting.number}: ${field} ${privatePlaceholder}`
+        : `  ${text.replaceAll("\n", "; ")}`;
+    }),
+    ...(usesSheet ? [] : describeConflicts(table.conflicts, isMarked)),
   ];
   editFiles([...written].map(([name, after]) => ({ path: join(folder, name), before: merge.onDisk.get(name), after })));
   const report = [
     written.size === 0
       ? `${folder} is already up to date.`
       : `Wrote ${formatCount(written.size, "file")} to ${folder}.`,
-    ...(season ? describeChanges([...written.keys()], season, await readSeasonIn(folder)) : []),
+    ...(season ? describeChanges([...written.keys()], season, await readSeasonIn(folder), isMarked) : []),
     ...(notice === "" ? [] : [notice]),
     ...merge.cancellations.map(({ description }) => description),
     ...(differences.length === 0 ? [] : [differencesHeading, ...differences]),
@@ -108,9 +109,6 @@ export async function writeSeason(
 
 const strayFolderNotice = (folder: string): string =>
   `The editor lists only the seasons in “sessions”. To see this one there, move it to sessions/${basename(resolve(folder))}.`;
-
-/** Matches the session's title and each side in "TITLE: OURS here, but THEIRS in the sheet". */
-const clause = /^.*?(?=: )|(?<=: ).*(?= here, but )|(?<= here, but ).*(?= in the sheet)/g;
 
 const differencesHeading = "The season differs from the sheet, and was left so. To use the sheet’s, add --use-sheet:";
 
@@ -138,15 +136,20 @@ function parseSeason(folder: string, texts: FileTexts): Season {
 }
 
 /** Lists the files that a repeated import wrote, with the session that each holds and the values that it had. */
-function describeChanges(names: readonly string[], before: Season, after: Season | undefined): readonly string[] {
+function describeChanges(
+  names: readonly string[],
+  before: Season,
+  after: Season | undefined,
+  isMarked: (name: string) => boolean,
+): readonly string[] {
   return names.map((name) => {
     const session = after?.sessions.find(({ fileName }) => fileName === name);
     if (session === undefined) return `  Updated ${name}`;
     if (session.isPrivate) return `  Updated session ${session.number}, which is private`;
-    const earlier = before.sessions.find(({ fileName }) => fileName === name);
-    const was = earlier && publicSession(earlier);
+    if (isMarked(name)) return `  Updated session ${session.number}, which has private text`;
+    const was = before.sessions.find(({ fileName }) => fileName === name);
     const old = (["meeting", "title", "presenter"] as const).flatMap((field) =>
-      was?.[field] && was[field] !== publicSession(session)[field] ? was[field] : [],
+      was?.[field] && was[field] !== session[field] ? was[field] : [],
     );
     const replaced = old.length === 0 ? "" : `: was ${old.join(", ")}`;
     return `  ${was ? "Changed" : "Added"} session ${session.number}, “${session.title}” (${name})${replaced}`;
@@ -154,15 +157,15 @@ function describeChanges(names: readonly string[], before: Season, after: Season
 }
 
 /** Lists the parts that both the page and the group have changed since the last import. */
-function describeConflicts(conflicts: readonly Conflict[], conceal: (text: string) => string): readonly string[] {
+function describeConflicts(conflicts: readonly Conflict[], isMarked: (name: string) => boolean): readonly string[] {
   const oneLine = (text: string): string =>
-    conceal(withoutSyntaxComments(text))
+    withoutSyntaxComments(text)
       .replace(/^:::.*$/gm, "")
       .replace(/\s+/g, " ")
       .trim();
   return conflicts.flatMap(({ name, key, here, page }) => [
-    `  ${name}: ${/^\w+$/.test(key) ? key : conceal(key)}`,
-    `    Yours: ${oneLine(here)}`,
+    `  ${name}: ${isMarked(name) && !/^\w+$/.test(key) ? privatePlaceholder : key}`,
+    `    Yours: ${isMarked(name) ? privatePlaceholder : oneLine(here)}`,
     `    Page:  ${oneLine(page)}`,
   ]);
 }

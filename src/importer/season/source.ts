@@ -11,7 +11,7 @@ export interface ImportSource<Location> extends PublicSource {
   readonly name: string;
   /** The full file name. */
   readonly file: string;
-  /** The text with its private parts, which the season never stores. */
+  /** The text with its private rows, which the season never stores. */
   readonly written: string;
   /** The folder against which the page's relative links are resolved. */
   readonly folder: Location;
@@ -21,7 +21,7 @@ export const importSource = <Location>(folder: Location, file: string, written: 
   name: file.replace(/\.\w+$/, ""),
   file,
   written,
-  ...publicSource(written),
+  ...publicSource(written, file || "schedule"),
   folder,
 });
 

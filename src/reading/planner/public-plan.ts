@@ -1,47 +1,49 @@
-// The way out for the planner's rows. A plan holds its fields without their tags, and may have unsaved edits.
-import { findMeeting, type Plan, type PlannedMeeting } from "./plan";
+// The way out for the planner's rows, which may have unsaved edits. They go to the organiser's own sheet, so they keep
+// their calls and extra columns.
+import { findMeeting, meetingTexts, type Plan, type PlannedMeeting } from "./plan";
 import { readPlan } from "./read-plan";
 import type { Season } from "../model/session";
-import { hasPrivateTag, type Public, publicSeason } from "../publishing/privacy";
-import { publicText } from "../publishing/private-text";
+import { doubtReasons, findDoubts, refuseDoubts } from "../publishing/gate";
+import { type Public, publicSeason } from "../publishing/privacy";
 
-/** `saved` and `shown` are the field in its file and on the website. A private field stays so when it is edited. */
-function publicField(text = "", saved = "", shown = ""): string {
-  if (text === saved) return shown;
-  return saved !== "" && shown === "" ? "" : publicText(text).trim();
-}
+const textFields = [...meetingTexts, "notes"] as const;
 
-function publicMeeting(meeting: PlannedMeeting, saved?: PlannedMeeting, shown?: PlannedMeeting): PlannedMeeting {
-  const field = (name: "title" | "short" | "presenter" | "where"): string =>
-    publicField(meeting[name], saved?.[name], shown?.[name]);
-  const papers = meeting.papers.flatMap(({ id, title, link }) => {
-    const was = saved?.papers.find((paper) => paper.id === id);
-    const open = shown?.papers.find((paper) => paper.id === id);
-    if ((was && !open) || hasPrivateTag(title)) return [];
-    return { title: publicField(title, was?.title, open?.title), link: publicField(link, was?.link, open?.link) };
+/** `saved` is the meeting as its owner sees it, with any text that has been moved out, and `shown` is its file's. */
+function withoutMovedText(meeting: PlannedMeeting, saved: PlannedMeeting, shown: PlannedMeeting): PlannedMeeting {
+  const unedited = textFields.filter((field) => meeting[field] === saved[field]);
+  const papers = meeting.papers.flatMap((paper) => {
+    const [was, open] = [saved, shown].map((each) => each.papers.find(({ id }) => id === paper.id));
+    return was && (!open || was.link === paper.link) ? (open ?? []) : paper;
   });
-  const [written = [], published = []] = [saved, shown].map((each) => each?.notes?.split("\n"));
-  const typed = meeting.notes?.split("\n").filter((line) => published.includes(line) || !written.includes(line)) ?? [];
-  return {
-    ...meeting,
-    title: field("title"),
-    short: field("short"),
-    presenter: field("presenter"),
-    where: field("where"),
-    notes: meeting.notes === saved?.notes ? shown?.notes : publicText(typed.join("\n")),
-    papers,
-  };
+  return { ...meeting, ...Object.fromEntries(unedited.map((field) => [field, shown[field]])), papers };
 }
 
-/** `season` is the one that the plan was read from, unless it is new. */
+function refuseMarks(meeting: PlannedMeeting, row: number): void {
+  const texts = [...textFields.map((field) => meeting[field]), ...meeting.papers.flatMap((it) => [it.title, it.link])];
+  const doubts = findDoubts(texts.join("\n\n"));
+  const mark = doubts.find(({ kind }) => kind === "tag" || kind === "comment");
+  if (mark) throw new Error(`Meeting ${row + 1}: ${doubtReasons[mark.kind]}`);
+}
+
+/**
+ * Leaves out the sessions that are private as a whole, and throws at any other private text. `season` is the one that
+ * the plan was read from, unless it is new.
+ */
 export function publicPlan(plan: Plan, season: Season | undefined): Public<Pick<Plan, "meetings" | "daysOff">> {
+  const sessions = season?.sessions.filter(({ isPrivate }) => !isPrivate) ?? [];
+  refuseDoubts({
+    doubts: sessions.flatMap(({ fileName, doubts = [] }) => doubts.filter(({ file }) => file === fileName)),
+  });
   const [saved, shown] = season ? [season, publicSeason(season)].map((each) => readPlan(each, [plan.zone], 0)) : [];
-  const meetings = plan.meetings.flatMap((meeting) => {
-    const was = saved && findMeeting(saved, meeting.key);
-    const open = shown && findMeeting(shown, meeting.key);
-    return (was && !open) || hasPrivateTag(meeting.title) ? [] : publicMeeting(meeting, was, open);
+  const meetings = plan.meetings.flatMap((meeting, row) => {
+    const [was, open] = [saved, shown].map((each) => each && findMeeting(each, meeting.key));
+    if (was && !open) return [];
+    const own = was && open ? withoutMovedText(meeting, was, open) : meeting;
+    refuseMarks(own, row);
+    // A cell with nothing but a call would be read back as an online meeting.
+    return own.call && !own.where ? { ...own, where: shown?.where ?? plan.where } : own;
   });
   const daysOff = plan.daysOff.filter((day) => !saved?.daysOff.includes(day) || shown?.daysOff.includes(day));
-  const filtered: Pick<Plan, "meetings" | "daysOff"> = { meetings, daysOff };
-  return filtered as Public<typeof filtered>;
+  const rows: Pick<Plan, "meetings" | "daysOff"> = { meetings, daysOff };
+  return rows as Public<typeof rows>;
 }

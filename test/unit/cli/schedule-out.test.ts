@@ -160,22 +160,13 @@ it("prints only JSON on standard output with --json", async () => {
   expect(vi.mocked(console.log).mock.calls.map(([text]) => JSON.parse(String(text)) as unknown)).toHaveLength(1);
 });
 
-it("prints none of the page's private text", async () => {
-  const first = "## 2027-01-05: Leases\n\n- SECRET is ill. #private\n  - SECRET too\n\nPlain %% SECRET %% words";
-  const { output } = await importPage(
-    `# Club\n\n${first}\n\n## 2027-01-12: SECRET #private\n\n[SECRET](https://papers.example/o)\n`,
-  );
-  expect(output).toMatch(/Plain +words/);
-  expect(output).not.toContain("SECRET");
-});
-
 it("prints none of a session's private fields where they differ from the page", async () => {
   const page = (name: string): string =>
     `# Club\n\n| Date | Paper | Presenter | Room |\n|-|-|-|-|\n| 2094-01-05 | Leases | ${name} | ${name} Hall |\n`;
   await importPage(page("Ada"));
   edit("1-leases.md", (text) => text.replace(/^(presenter|where):.*/gm, "$1: SECRET #private"));
   const { output } = await importPage(page("Grace"));
-  expect(output).toContain("Leases: (private text) here, but");
+  expect(output).toContain("Session 1: room (private text)");
   expect(output).toContain("1-leases.md: where\n    Yours: (private text)");
   expect(output).not.toContain("SECRET");
 });
@@ -187,10 +178,7 @@ const event = (day: string, summary: string): string =>
   `BEGIN:VEVENT\nUID:${day}\nDTSTART:${day}T180000Z\nSUMMARY:${summary}\nEND:VEVENT\n`;
 
 it.each([
-  ["an item", 2, `# Club\n\n${item}\n${secretItem} #private\n  - [SECRET too](https://papers.example/t)\n`],
-  ["a section", 2, `# Club\n\n${item}\n\n## SECRET #private\n\n${secretItem}\n`],
   ["a row", 1, table("Club", "2027-01-12 | SECRET | Di #private", leases)],
-  ["a comment", 1, table("Club", `${leases} %% SECRET %%`)],
   ["a sheet's row", 2, 'Date,Paper,Notes\n2094-01-12,SECRET,"SECRET\nsee #private"\n2094-01-05,Leases,\n'],
   ["an entry", 3, "- date: 2094-01-12\n  paper: SECRET\n  by: Di #private\n- date: 2094-01-05\n  paper: Leases\n"],
   [
@@ -199,12 +187,35 @@ it.each([
     `BEGIN:VCALENDAR\n${event("20940112", "SECRET #private")}${event("20940105", "Leases")}END:VCALENDAR`,
   ],
   ["a JSON entry", 1, '{"sessions": [{"title": "SECRET", "presenter": "Di #private"}, {"title": "Leases"}]}'],
-  ["an HTML item", 1, "<h1>Club</h1>\n<ul>\n<li>2094-01-05: Leases</li>\n<li>2094-01-12: SECRET #private</li>\n</ul>"],
 ])("leaves out %s that is private, and says so", async (_, count, page) => {
   const { output } = await importPage(page);
   expect(output).toMatch(new RegExp(`: 1 session\n[^]*left out of ${count} line`));
   expect(output + seasonText() + (await importPage(page, "--json")).output).not.toContain("SECRET");
   expect(read("1-leases.md")).toContain("Leases");
+});
+
+it.each([
+  ["an item", 4, `# Club\n\n${item}\n${secretItem} #private\n  - [SECRET too](https://papers.example/t)\n`],
+  ["a section", 5, `# Club\n\n${item}\n\n## SECRET #private\n\n${secretItem}\n`],
+  ["a comment in a row", 5, table("Club", `${leases} %% SECRET %%`)],
+  ["a comment in a cell", 2, "Date,Paper\n2094-01-05,Leases %% SECRET %%\n"],
+  ["a header", 3, table("Club", "2027-01-12 | SECRET | Di").replace("Presenter", "#private")],
+  ["a sheet's header", 1, "Date,Paper,Notes #private\n2094-01-05,Leases,SECRET\n"],
+  ["a range of rows", 2, "Date,Paper\n#private/start,\n2094-01-12,SECRET\n#private/end,\n2094-01-05,Leases\n"],
+  ["a worded mark", 5, `# Club\n\n${item}\n\n<!-- BEGIN PRIVATE NOTES -->\n${secretItem}\n<!-- END -->\n`],
+  ["a JSON title", 1, '{"title": "SECRET #private", "sessions": [{"title": "Leases"}]}'],
+  ["an HTML item", 3, "<ul>\n<li>2094-01-05: Leases</li>\n<li>2094-01-12: SECRET #private</li>\n</ul>"],
+])("stops at private text in %s, and names its line", async (_, line, page) => {
+  const { code, output } = await importPage(page);
+  expect(output).toContain(`club.md:${line}: `);
+  expect([code, output.includes("SECRET"), existsSync(join(root, "season"))]).toEqual([2, false, false]);
+});
+
+it.each([
+  `# Club\n\n<!-- prettier-ignore -->\n${item}\n`,
+  "%% Saved as UTF-8\n@article{l,\n  title = {Leases},\n  author = {Gray, Cary},\n  year = {1989}\n}\n",
+])("imports %j, whose comment marks nothing", async (page) => {
+  expect(await importPage(page)).toMatchObject({ code: 0, output: expect.stringContaining(": 1 session") });
 });
 
 it("imports nothing from a private page", async () => {
@@ -213,7 +224,11 @@ it("imports nothing from a private page", async () => {
 });
 
 it("makes a session private if an earlier import took it from what is private now", async () => {
-  const page = `# Club\n\n${secretItem} #private\n- 2094-01-19: [Leases](https://papers.example/l)\n`;
+  const page = table(
+    "Club",
+    "2094-01-12 | [SECRET](https://papers.example/s) | | #private",
+    "2094-01-19 | Leases | Ada",
+  );
   await writeSeason({ ...importSource(root, "club.md", ""), text: page }, join(root, "season"), []);
   const { output } = await importPage(page);
   expect(output).toContain("Session 1 is private in the schedule");

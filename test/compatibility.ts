@@ -22,7 +22,6 @@ export const boundaryFiles: readonly string[] = [
   "reading/notes/notes-file.ts",
   "reading/notes/notes.ts",
   "reading/notes/paper-details.ts",
-  "reading/notes/private-notes.ts",
   "reading/papers/follow-passage.ts",
   "reading/papers/resolve-paper.ts",
   "reading/session/parse-plan.ts",

@@ -6,7 +6,7 @@ import { collapseWhitespace, ellipsise, formatCount, joinList } from "../base/te
 import { mayPublish } from "../reading/publishing/audience";
 import { type Public, publicSeason } from "../reading/publishing/privacy";
 import { pictureFolder } from "../reading/notes/citation-block";
-import { publicNotes } from "../reading/publishing/public-notes";
+import { omissions, omittedNotes, publicNotes } from "../reading/publishing/public-notes";
 import { goneFrom, type KnownText, publishedIn } from "../reading/publishing/withheld-passages";
 import { isArticle } from "../reading/model/reading-kind";
 import type { LabRegistry, Reading, ReadingKind, Season, Session } from "../reading/model/session";
@@ -328,7 +328,7 @@ function describeNote({ author, body, target }: Note, { number, closing }: Sessi
 
 function describeSome(notes: readonly Note[], { number }: Session, reason: string): string {
   const authors = joinList([...new Set(notes.flatMap(({ author }) => author ?? []))]);
-  return `Of those, ${formatCount(notes.length, "note")} on session ${number} (${authors}), because ${reason}`;
+  return `Of those, ${formatCount(notes.length, "note")} on session ${number} (${authors}), ${reason}`;
 }
 
 interface SeasonNotes extends Disclosure {
@@ -358,17 +358,11 @@ async function readSeasonNotes(
     const shown = chosen.filter(isFit);
     const unfit = chosen.filter((note) => !shown.includes(note));
     if (unfit.length > 0)
-      commented.push(describeSome(unfit, session, "they look private, or have a call's or a person's details"));
+      commented.push(describeSome(unfit, session, "because they look private, or have a call's or a person's details"));
     withheldCount += all.length - shown.length;
-    const inComments = all.filter(({ coveredBy }) => coveredBy === "comment");
-    if (mayPublish(season, "notes") && inComments.length > 0)
-      commented.push(
-        describeSome(
-          inComments,
-          session,
-          "a “%%” or “<!--” in their quotation, or higher up in the file, opens a comment",
-        ),
-      );
+    if (mayPublish(season, "notes"))
+      for (const { omission, notes } of omittedNotes(all, { ...known, isGone: goneFrom(session) }))
+        if (omission !== "private") commented.push(describeSome(notes, session, omissions[omission]));
     if (shown.length === 0) continue;
     const render = createNoteRenderer(season, session, registry);
     const htmlOf = (note: Note): string => render(note, { pictureUrl: (path) => pictures.publish(path, note.author) });

@@ -1,5 +1,6 @@
 // The public and withheld text of a session in the library.
 import { goneFrom, type KnownText, textAround } from "../../reading/publishing/withheld-passages";
+import { isGuideFolder } from "../../reading/session/guide-folder";
 import type { SessionEntry } from "./catalogue";
 
 /** A built-in guide has never had private text. */
@@ -11,3 +12,7 @@ export const knownTextOf = (entry: SessionEntry): KnownText => ({
   ...textAround(entry.session, entry.season),
   isGone: goneTestOf(entry),
 });
+
+/** Whether a session's text is a group's own, which no model gets, as opposed to a guide to a paper. */
+export const hasOwnProse = ({ origin, season }: SessionEntry): boolean =>
+  origin !== "built-in" && origin !== "pdf" && !isGuideFolder(season);

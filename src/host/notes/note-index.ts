@@ -13,7 +13,6 @@ import { copyKey, type Note } from "../../reading/model/note";
 import { noteHeadingLine, type NoteFileContents, parseFiles, readNotes } from "../../reading/notes/notes";
 import { noteBlocks } from "../../reading/notes/notes-file";
 import { readSummary } from "../../reading/notes/summary";
-import { commentTexts } from "../../reading/publishing/comments";
 import { isMarkedPrivate } from "../../reading/publishing/privacy";
 import type { Problem } from "../../reading/model/problem";
 import type { Session } from "../../reading/model/session";
@@ -333,7 +332,7 @@ export class NoteIndex implements vscode.Disposable {
     // Another member's private note stays off the reader's pages, although its file is in their folder. So do their
     // headings, which belong to a summary that may be private.
     const all = notesOfBothSides({ markdown, anchors }, session, summaryIdOf(files)).filter(
-      (note) => author === undefined || !isMarkedPrivate(note),
+      (note) => author === undefined || !(isMarkedPrivate(note) || note.coveredBy === "other mark"),
     );
     const notes = all.map((parsed): Note => {
       const own = mayBeExposed ? withExposure(parsed) : parsed;
@@ -501,9 +500,9 @@ function missingFile(
 const isMovedFile = ({ markdown, notes }: NotesFile, { file, noteIds }: MissingFile): boolean =>
   noteIds.length === 0 ? baseName(markdown) === baseName(file) : notes.some(({ id }) => noteIds.includes(id));
 
-/** Marks a note in a group's folder that is private or has a comment. */
+/** Marks a note in a group's folder that is private. */
 function withExposure(note: Note): Note {
-  const isExposed = isMarkedPrivate(note) || note.coveredBy === "passage" || commentTexts(note.body).length > 0;
+  const isExposed = isMarkedPrivate(note) || note.coveredBy === "passage";
   return isExposed ? { ...note, isExposed } : note;
 }
 

@@ -5,7 +5,6 @@ import { getOrInsert } from "../../base/maps";
 import { formatCount } from "../../base/text";
 import type { Note } from "../../reading/model/note";
 import { notesOfBothSides } from "../../reading/notes/git-conflict";
-import { commentTexts } from "../../reading/publishing/comments";
 import { isMarkedPrivate } from "../../reading/publishing/privacy";
 import { ignoring } from "../../wire/failures";
 import type { SessionEntry } from "../library/catalogue";
@@ -65,9 +64,9 @@ export function withdrawOnSave(notes: NoteStore, library: SessionLibrary, files:
   );
 }
 
-/** Returns the notes whose tag or comments differ from those in an earlier text of their file. */
+/** Returns the notes that were not yet marked private in an earlier text of their file. */
 function newlyMarked(file: NotesFile, markdown = file.texts.markdown): readonly Note[] {
-  const marksOf = (note: Note): string => JSON.stringify([note.id, isMarkedPrivate(note), commentTexts(note.body)]);
+  const marksOf = (note: Note): string => JSON.stringify([note.id, isMarkedPrivate(note)]);
   const earlier = new Set(notesOfBothSides({ ...file.texts, markdown }, file.session, summaryIdOf(file)).map(marksOf));
   return file.notes.filter((note) => !earlier.has(marksOf(note)));
 }

@@ -5,7 +5,7 @@ import type { ExportedBrief } from "./export-brief";
 import { byPosition, colourOf } from "../notes/annotation-list";
 import { isSummary, isUnresolved, type Note, placeName } from "../model/note";
 import { isSharedQuestionId } from "../model/point-header";
-import { isPrivateNote, makesNotePrivate } from "../publishing/privacy";
+import { isPrivateNote, privacyOfText } from "../publishing/privacy";
 import { plainQuestion } from "../markdown/plain-question";
 import { answerIn, answerNoteOf, viewKey, viewNoteOf, viewSubject } from "../path/answer-notes";
 import type { CheckStep, GroupQuestion, Path, ReadStep } from "../path/path";
@@ -134,7 +134,7 @@ export function placeOf(note: Note | undefined, path: Path, section?: string): s
 }
 
 const isPrivate = ({ text, note, prompt }: BriefItem): boolean =>
-  makesNotePrivate(text) || prompt?.isPrivate === true || (note !== undefined && isPrivateNote(note));
+  privacyOfText(text) !== undefined || prompt?.isPrivate === true || (note !== undefined && isPrivateNote(note));
 
 export const isWithheld = (item: BriefItem): boolean => isPrivate(item) || item.note?.isOnGoneText === true;
 

@@ -2,10 +2,9 @@
 import { uniqueBy } from "../../base/maps";
 import { formatCount, joinList } from "../../base/text";
 import type { Note } from "../model/note";
-import { withoutComments } from "../publishing/comments";
-import { isPrivateNote, type Public } from "../publishing/privacy";
-import { footnotesIn, notesWithConsent, publicNotes } from "../publishing/public-notes";
-import { isOnGoneText, type KnownText } from "../publishing/withheld-passages";
+import type { Public } from "../publishing/privacy";
+import { notesWithConsent, omissions, omittedNotes, publicNotes } from "../publishing/public-notes";
+import type { KnownText } from "../publishing/withheld-passages";
 
 export interface NoteSelection {
   readonly scope: "session" | "paper" | "private";
@@ -23,22 +22,9 @@ export function selectNotes(all: readonly Note[], known?: KnownText): Record<Not
   const origins = shareable.flatMap(({ origin }) => origin ?? []);
   const gathered =
     origins.length > 0 ? [`${formatCount(origins.length, "note")} from ${joinList([...new Set(origins)])}`] : [];
-  const bodies = new Set(all.map(({ body }) => body));
-  const shortened = shareable.filter(({ body }) => !bodies.has(body));
-  const originalOf = ({ id }: Note): string => all.find((note) => note.id === id)?.body ?? "";
-  const losesFootnote = (note: Note): boolean =>
-    footnotesIn(note.body).length < footnotesIn(withoutComments(originalOf(note))).length;
-  const hasComments = (note: Note): boolean => withoutComments(originalOf(note)) !== originalOf(note);
-  const footnoted = shortened.filter(losesFootnote).length;
-  const commented = shortened.filter((note) => hasComments(note) || !losesFootnote(note)).length;
-  const goneCount = all.filter((note) => !isPrivateNote(note) && isOnGoneText(note, known ?? {})).length;
-  const privateCount = all.length - shareable.length - goneCount;
-  const withheld = [
-    ...(privateCount > 0 ? [formatCount(privateCount, "private note")] : []),
-    ...(goneCount > 0 ? [`${formatCount(goneCount, "note")} on text that has changed`] : []),
-    ...(commented > 0 ? [`the comments in ${formatCount(commented, "note")}`] : []),
-    ...(footnoted > 0 ? [`the uncited footnotes in ${formatCount(footnoted, "note")}`] : []),
-  ];
+  const withheld = omittedNotes(all, known).map(({ omission, notes: { length } }) =>
+    omission === "private" ? formatCount(length, "private note") : `${formatCount(length, "note")} ${omissions[omission]}`,
+  );
   const sentence = (verb: string, ...items: readonly string[]): string =>
     items.length > 0 ? `${verb} ${joinList(items)}.` : "";
   return {

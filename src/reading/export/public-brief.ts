@@ -1,13 +1,12 @@
 // The way out for a brief. Its page has left out the private notes, but cannot tell which of the session's texts are
-// private, and has no parser to find comments with.
-import { lettersAndDigits } from "../../base/text";
+// private, and has no parser for the gate. Each item goes whole or not at all.
+import { formatCount, lettersAndDigits } from "../../base/text";
 import type { ExportedBrief } from "./export-brief";
 import { placeInGuide } from "./brief";
 import type { Session } from "../model/session";
-import { quotationBeforeComment, withoutComments } from "../publishing/comments";
-import { withoutHeadingsInNote } from "../publishing/heading-links";
-import { withoutCopiedLabels } from "../publishing/note-link-labels";
-import { hasPrivateTag, type Public, publicSession } from "../publishing/privacy";
+import { hasDoubtfulLink } from "../publishing/doubtful-links";
+import { passesGate } from "../publishing/gate";
+import { hasPrivateMarks, hasPrivateTag, type Public, publicSession } from "../publishing/privacy";
 import {
   allPublished,
   type KnownText,
@@ -19,9 +18,6 @@ import {
 
 /** A shorter text, such as the label "Summary", may occur in a private passage by chance. */
 const quotationLengthMin = 12;
-
-/** An item's context has its passage between quotation marks, and the passage may contain more of them. */
-const quotedPassage = /(?<=“)[^]*(?=”)/;
 
 const readingNames = (session: Session | undefined): string | undefined =>
   session?.readings.map(({ title }) => title).join("\n");
@@ -61,26 +57,21 @@ export function publicBrief(
     const isDistinctive = letters.length >= quotationLengthMin || questions.has(letters);
     return hasPrivateTag(text) || (isDistinctive && written.includes(letters) && !shown.includes(letters));
   };
-  const lists = brief.lists.map(({ title, items }) => ({
-    title,
-    items: items
-      .filter(({ context, code = "", text }) => ![text, code, ...context.split(" · ")].some(isPrivate))
-      .filter((item) => !session || !(isPrivateGuess(item, session) || quotesPrivateText(item, session, known)))
-      .map((item) => ({
-        ...item,
-        ...(item.code && { code: quotationBeforeComment(item.code) }),
-        ...(item.formulas && {
-          formulas: item.formulas.filter((each) => quotationBeforeComment(item.context).includes(each)),
-        }),
-        context: withoutComments(item.context.replace(quotedPassage, quotationBeforeComment)),
-        text: withoutHeadingsInNote(withoutCopiedLabels(withoutComments(item.text)), known).trimEnd(),
-      }))
-      .filter(({ context, text, picture }) => context !== "" || text !== "" || picture !== undefined),
-  }));
+  const isShown = (item: Item): boolean =>
+    ![item.text, item.code ?? "", ...item.context.split(" · ")].some(isPrivate) &&
+    [item.text, item.context].every((text) => passesGate(text)) &&
+    !hasDoubtfulLink(item.text, known) &&
+    !(session && (isPrivateGuess(item, session) || quotesPrivateText(item, session, known)));
+  const lists = brief.lists.map(({ title, items }) => ({ title, items: items.filter(isShown) }));
+  const omitted = brief.lists.flatMap(({ items }) => items).length - lists.flatMap(({ items }) => items).length;
   // The title may name a private reading by its short name, which has no tag.
   const isTitlePrivate =
-    hasPrivateTag(brief.title) || readingNames(session) !== readingNames(session?.publicVersion ?? session);
-  const title = isTitlePrivate ? "My notes" : withoutComments(brief.title);
-  const filtered: ExportedBrief = { ...brief, title, subtitle: withoutComments(brief.subtitle), lists };
-  return filtered as Public<ExportedBrief>;
+    hasPrivateMarks(brief.title) || readingNames(session) !== readingNames(session?.publicVersion ?? session);
+  const subtitle = [
+    !hasPrivateMarks(brief.subtitle) && brief.subtitle,
+    omitted > 0 && `Leaves out ${formatCount(omitted, "item")} that may be private`,
+  ];
+  const title = isTitlePrivate ? "My notes" : brief.title;
+  const shownBrief: ExportedBrief = { ...brief, title, subtitle: subtitle.filter(Boolean).join(" · "), lists };
+  return shownBrief as Public<ExportedBrief>;
 }

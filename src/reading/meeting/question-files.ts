@@ -63,7 +63,7 @@ export function newQuestionFiles(
 ): readonly SessionFile[] {
   const asked = new Set(session.points.map(({ text }) => questionKey(text)));
   return questions
-    .map(publicQuestion)
+    .map((question) => publicQuestion(question))
     .filter(({ text }) => !asked.has(questionKey(text)) && asked.add(questionKey(text)))
     .map((question, index) => {
       const id = newQuestionId(pointIdPrefix(session), question, now + 1000 * index);

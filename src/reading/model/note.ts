@@ -101,10 +101,10 @@ export interface NoteContent {
 }
 
 /**
- * A private file, section or passage, a comment around the note, the private note that a summary continues, private
- * text that may continue the note, or a conflict copy in which it is private.
+ * A private file or passage, a comment in the note's label or attribution, a mark elsewhere in its file, the private
+ * note that a summary continues, or a conflict copy in which it is private.
  */
-export const noteCovers = ["file", "section", "passage", "comment", "note above", "text below", "copy"] as const;
+export const noteCovers = ["file", "passage", "comment", "other mark", "note above", "copy"] as const;
 
 /** Who can read a note: only its writer, or everyone who has the group's folder. */
 export const noteAudiences = ["personal", "group"] as const;

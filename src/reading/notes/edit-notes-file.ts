@@ -22,7 +22,6 @@ import {
   textOfLine,
 } from "./notes-file";
 import { announcesPassage, formatNoteHeading, type NamedTarget, updateNoteHeading, withoutPage } from "./notes-heading";
-import { mayTagNote } from "./private-notes";
 import { calloutLine, escapeQuotation } from "./quotation-text";
 
 const indexOfNote = ({ parts }: NotesFile, id: string): number =>
@@ -120,11 +119,8 @@ export function withDoubtfulTextDetached(file: NotesFile, id: string, suffix: st
   return { ...file, parts: file.parts.toSpliced(at, 1, note, { kind: "text", raw }) };
 }
 
-/**
- * The notes nested in it move up a level. `marks` take its place, and may join the note above. Also removes
- * the heading above the notes, if it would be left empty.
- */
-export function withoutNote(file: NotesFile, id: string, marks = ""): NotesFile {
+/** The notes nested in it move up a level. Also removes the heading above the notes, if it would be left empty. */
+export function withoutNote(file: NotesFile, id: string): NotesFile {
   const { eol } = file;
   const at = indexOfNote(file, id);
   const block = file.parts[at];
@@ -135,7 +131,7 @@ export function withoutNote(file: NotesFile, id: string, marks = ""): NotesFile 
   const textAboveNote = block.opening || (above ? rawTextOf(above) : "");
   // The blank line that ended the note's list or callout is still needed.
   const gap = next && isNested(block) && !continuesContainer(block, next) ? gapAfter(textAboveNote, eol) : "";
-  const kept = block.opening + gap + marks;
+  const kept = block.opening + gap;
   if (kept === "" && isAnnotationsHeading(above) && next?.kind !== "note")
     return keptApart({ eol, parts: parts.toSpliced(at - 1, 2) }, at - 1);
   if (next?.kind === "text") {
@@ -206,9 +202,9 @@ function insertionPoint(parts: readonly Part[], before: string | undefined): num
   return at;
 }
 
-/** Whether a note and the text below it are withheld together, because either may continue the other. */
+/** Whether a note and the text below it are withheld together, because the text may continue the note. */
 const sharesPrivacy = (note: Part | undefined, text: Part | undefined): boolean =>
-  note?.kind === "note" && text?.kind === "text" && (hasPrivateTag(rawTextOf(note)) || mayTagNote(text, note));
+  note?.kind === "note" && text?.kind === "text" && hasPrivateTag(rawTextOf(note));
 
 function continuesContainer(above: Part | undefined, part: Part | undefined): boolean {
   if (!above || !part) return false;

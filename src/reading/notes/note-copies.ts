@@ -4,7 +4,6 @@ import { stringOrEmpty } from "../../base/json";
 import { isConflictCopy, isMarkedAsCopyOf, isNamedAsCopyOf } from "../conflict-copies";
 import { isPrivateNote } from "../publishing/privacy";
 import { isPrivateNotesFile } from "../publishing/private-files";
-import { withholdsMore } from "../publishing/private-versions";
 import {
   anchoredNoteIds,
   anchorOf,
@@ -16,7 +15,6 @@ import {
 import { fileIdIn } from "./file-identity";
 import { copyKey, isSummary, type Note } from "../model/note";
 import type { NoteFileContents } from "./notes";
-import { withoutPrivateText } from "../publishing/private-text";
 
 /** One of the notes files on a session. */
 export interface MembersFile {
@@ -48,16 +46,12 @@ export function isCopyOfNotes(file: MembersFile, original: MembersFile): boolean
 export const isVersionOf = (one: Note, other: Note): boolean =>
   isSummary(one) ? isSummary(other) : one.id === other.id;
 
-/** Marks the notes of which a copy makes all or part private. */
+/** Marks the notes that are private in a copy. */
 export function withPrivacyOfCopies(notes: readonly Note[], copies: readonly MembersFile[]): readonly Note[] {
   if (copies.length === 0) return notes;
   const isWhollyPrivate = copies.some(({ markdown }) => isPrivateNotesFile(markdown));
   const versions = copies.flatMap((copy) => copy.notes);
-  const isCovered = (note: Note): boolean =>
-    versions.some(
-      (each) =>
-        isVersionOf(each, note) && (isPrivateNote(each) || withholdsMore(each.body, note.body, withoutPrivateText)),
-    );
+  const isCovered = (note: Note): boolean => versions.some((each) => isVersionOf(each, note) && isPrivateNote(each));
   return notes.map((note) =>
     !isPrivateNote(note) && (isWhollyPrivate || isCovered(note)) ? { ...note, coveredBy: "copy" } : note,
   );

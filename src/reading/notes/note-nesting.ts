@@ -75,38 +75,6 @@ function mayExpose(owner: NoteBlock, nested: readonly Part[], text: string): boo
   return hasPrivateTag(whole) && !hasPrivateTag(owner.later + text);
 }
 
-/**
- * Returns the indexes of the list notes whose item has a tag below a nested note, and of the notes in them.
- * Indentation alone decides, whichever part has been given the tagged line.
- */
-export function notesInTaggedItems(parts: readonly Part[]): ReadonlySet<number> {
-  const taggedItems = new Set<OpenItem>();
-  let open: readonly OpenItem[] = [];
-  let lastNote = -1;
-  const findTag = (line: string): void => {
-    const item = open.findLast(({ indent }) => indent < indentOf(line));
-    if (item && item.at < lastNote && hasPrivateTag(line)) taggedItems.add(item);
-  };
-  const closeItemsAt = (line: string): void => {
-    if (hasText(line)) open = open.filter(({ indent }) => indent < indentOf(line));
-  };
-  const enclosing = parts.map((part, at) => {
-    for (const line of splitLines(part.kind === "text" ? part.raw : part.opening)) {
-      findTag(line);
-      closeItemsAt(line);
-    }
-    if (part.kind === "text") return [];
-    closeItemsAt(part.title);
-    lastNote = at;
-    const indent = itemIndentOf(part);
-    if (indent === undefined) return open;
-    open = [...open, { at, indent }];
-    for (const line of splitLines(rawTextOf(part).slice(part.opening.length + part.title.length))) findTag(line);
-    return open;
-  });
-  return new Set(enclosing.flatMap((items, at) => (items.some((item) => taggedItems.has(item)) ? at : [])));
-}
-
 export const withoutItemText = (parts: readonly Part[], id: string): readonly Part[] =>
   parts.flatMap((part, at): readonly Part[] => {
     if (part.kind !== "text" || part.owner !== id) return [part];

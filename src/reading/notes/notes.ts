@@ -6,11 +6,11 @@ import { findMergeConflicts } from "../markdown/conflict";
 import { withLabelsOnly } from "../markdown/inline-model";
 import { answersPrivateStep } from "../path/private-flags";
 import {
-  hasPrivateMarks,
   hasPrivateTag,
   isMarkedPrivate,
   isPrivateReading,
   privacyOf,
+  privacyOfText,
   privatePoints,
   tagged,
   withoutPrivateTags,
@@ -58,7 +58,7 @@ import {
 import { withItemTextAssigned } from "./note-nesting";
 import { parseNoteHeading, withoutStrayMarks } from "./notes-heading";
 import { recoverCitation, quotesOtherPassage, missingIdProblems, textAfterQuote } from "./notes-repair";
-import { coversIn, marksForTextBelow, notesCutOffFromTag } from "./private-notes";
+import { coversIn, isHeldBack, notesCutOffFromTag, withHeldProperty } from "./private-notes";
 import { quotationWords } from "./quotation-text";
 import { headingsAboveNotes, readSummary, withSummary } from "./summary";
 import type { Problem } from "../model/problem";
@@ -258,26 +258,16 @@ function withLostTagsRestored(texts: NoteFileContents, session: Session): NoteFi
   return { ...texts, markdown: serializeNotesFile(restored) };
 }
 
-/** Tags the notes whose place no longer makes them private, after a change to the summary or to another note. */
+/** Keeps the notes held back after a change that takes a mark away with its note or with the summary's text. */
 function withPrivacyKept(
   before: NoteFileContents,
   markdown: string,
   session: Session,
   anchors = before.anchors,
 ): string {
-  const covered = readNotes(before.markdown, before.anchors, session).notes.filter((note) =>
-    ["section", "text below"].includes(privacyOf(note) ?? ""),
-  );
-  if (covered.length === 0) return markdown;
+  if (!isHeldBack(parseFiles(before, session), before.markdown)) return markdown;
   const file = parseFiles({ markdown, anchors }, session);
-  const covers = coversIn(file, markdown).notes;
-  const uncovered = covered
-    .filter(({ id }) => covers.get(id) === undefined)
-    .flatMap((note) => noteBlocks(file).find(({ id }) => id === note.id) ?? [])
-    .filter((block) => !hasPrivateTag(bodyOf(block)));
-  return serializeNotesFile(
-    uncovered.reduce<NotesFile>((edited, block) => withBody(edited, block.id, tagged(bodyOf(block))), file),
-  );
+  return isHeldBack(file, markdown) || noteBlocks(file).length === 0 ? markdown : withHeldProperty(markdown, file.eol);
 }
 
 /** Tags a summary that may continue a private note, once a change has parted the two. */
@@ -410,8 +400,8 @@ export function editNote(found: NoteFileContents, session: Session, requested: N
   };
   const anchors = serializeAnchorsFile(withAnchors(anchorsFile, [{ id: edit.id, anchor }]));
   const written = serializeNotesFile(bodied);
-  // Rewriting a note may move its tag away from the notes that it covers, and a new heading may end a private section.
-  const mayUnmark = hasPrivateMarks(before.body) && !(hasPrivateTag(before.body) && hasPrivateTag(after.body));
+  // A reader who removes a note's last mark means to. Any other rewrite may part a mark from what it was meant for.
+  const mayUnmark = privacyOfText(before.body) !== undefined && privacyOfText(after.body) === undefined;
   const markdown = mayUnmark ? written : withPrivacyKept(texts, written, session, anchors);
   return changeResult({ markdown, anchors }, session, edit.id);
 }
@@ -438,7 +428,7 @@ export function deleteNote(
   if (outcome.kind === "refused") return outcome;
   const whole = parseFiles(texts, session);
   const file = isMoved ? whole : withDoubtfulTextDetached(whole, id, isMarkedPrivate(note) ? "#private" : "");
-  const rest = withPrivacyKept(texts, serializeNotesFile(withoutNote(file, id, marksForTextBelow(file, id))), session);
+  const rest = withPrivacyKept(texts, serializeNotesFile(withoutNote(file, id)), session);
   const markdown = isMoved ? rest : withSummaryKeptPrivate(texts, rest, session);
   return { kind: "changed", texts: { markdown, anchors: serializeAnchorsFile(withoutAnchor(anchorsFile, id)) }, note };
 }

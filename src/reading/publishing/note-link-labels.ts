@@ -5,7 +5,7 @@ import { findWikiLinks, writeWikiLink } from "../markdown/wiki-links";
 import type { Note } from "../model/note";
 
 const plainLabel = "note";
-const placeLabel = /^note(?:\s+on\s+p\.\s+[\p{L}\d–-]{1,15})?$/u;
+export const placeLabel = /^note(?:\s+on\s+p\.\s+[\p{L}\d–-]{1,15})?$/u;
 
 export const noteLinkLabel = ({ citation }: Pick<Note, "citation">): string =>
   citation && !citation.heading ? `${plainLabel} on p. ${citation.page}` : plainLabel;

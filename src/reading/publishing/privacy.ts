@@ -45,10 +45,6 @@ export function newPrivateLineTest(known: string): (line: string) => boolean {
   return (line) => hasPrivateTag(line) && !lines.has(lettersAndDigits(line));
 }
 
-/** Returns the value if none of its text needs the filter, which spares a page from loading it. */
-export const ifUnmarked = <T>(value: T): Public<T> | undefined =>
-  hasPrivateMarks(JSON.stringify(value)) ? undefined : (value as Public<T>);
-
 export const publicSession = (session: Session): Public<Session> =>
   (session.publicVersion ?? session) as Public<Session>;
 
@@ -75,32 +71,35 @@ export const publicSeason = memoize((season: Season): PublicSeason => {
   return { ...(season.publicVersion ?? season), sessions } as PublicSeason;
 });
 
+/** Needs no parser, so a comment's mark counts even in code, as the tag does. */
+export const hasCommentMark = (text: string): boolean => /%%|<!--/.test(text);
+
 type NoteText = Pick<Note, "body" | "target" | "citation" | "coveredBy">;
 
 export type PrivacyCause = "tag" | NonNullable<Note["coveredBy"]>;
 
-/** Returns why a note is private, or undefined if it is not. A tag in its quotation counts as its own. */
-export function privacyOf({ body, target, citation, coveredBy }: NoteText): PrivacyCause | undefined {
-  const isTagged = [body, target.quote?.exact, citation?.quotation].some((text) => text && makesNotePrivate(text));
-  return isTagged ? "tag" : coveredBy;
+/** A comment's mark in a paper's words counts only if the reader has typed or corrected them. */
+function ownMarkOf({ body, target, citation }: NoteText): PrivacyCause | undefined {
+  const own = `${body}\n${target.quote?.exact ?? ""}`;
+  if (hasPrivateTag(`${own}\n${citation?.quotation ?? ""}`)) return "tag";
+  const isTyped = citation !== undefined && (!citation.around || citation.around.printed !== undefined);
+  return hasCommentMark(own) || (isTyped && hasCommentMark(citation.quotation)) ? "comment" : undefined;
 }
+
+/** Returns why a note is private, or undefined if it is not. */
+export const privacyOf = (note: NoteText): PrivacyCause | undefined => ownMarkOf(note) ?? note.coveredBy;
+
+/** Like `privacyOf`, for a text that quotes nothing. */
+export const privacyOfText = (body: string): PrivacyCause | undefined => privacyOf({ body, target: { session: "" } });
 
 export const isPrivateNote = (note: NoteText): boolean => privacyOf(note) !== undefined;
 
 /** Whether the reader has marked a note as private, as opposed to its being withheld out of caution. */
-export function isMarkedPrivate(note: NoteText): boolean {
-  const cause = privacyOf(note);
-  return cause !== undefined && !["passage", "note above", "text below"].includes(cause);
-}
+export const isMarkedPrivate = (note: NoteText): boolean =>
+  ["tag", "comment", "file", "copy"].includes(privacyOf(note) ?? "");
 
 export const tagged = (body: string): string => `${body}\n\n#private`.trimStart();
 
-/** Tags a note that is private only because of its place in a file, so that it stays private in another place. */
-export const withOwnTag = <N extends NoteText>(note: N): N =>
-  isMarkedPrivate(note) && privacyOf(note) !== "tag" ? { ...note, body: tagged(note.body) } : note;
-
-/** Like `withOwnTag`, but also tags a note that is withheld out of caution, because of the text next to it. */
+/** Tags a note that is private only because of its file, so that it stays private in another. */
 export const withCoverAsTag = <N extends NoteText>(note: N): N =>
-  ["note above", "text below"].includes(privacyOf(note) ?? "")
-    ? { ...note, body: tagged(note.body) }
-    : withOwnTag(note);
+  note.coveredBy && note.coveredBy !== "passage" && !ownMarkOf(note) ? { ...note, body: tagged(note.body) } : note;

@@ -1,12 +1,8 @@
-// The way out for notes: the website, the exports and a new session take them from here.
-import { type Block, linesOfBlock, readBlocks, splitIntoLines } from "../markdown/block-model";
-import { usedReferences } from "../markdown/inline-model";
-import { referenceKey } from "../markdown/inline-parser";
+// The way out for notes: the website, the exports and a new session take them from here. Each goes whole or not at all.
 import type { Note } from "../model/note";
-import { citationBeforeComment, quotationBeforeComment, withoutComments } from "./comments";
-import { withoutHeadingsInNote } from "./heading-links";
-import { withoutCopiedLabels } from "./note-link-labels";
-import { isPrivateNote, type Public, withOwnTag } from "./privacy";
+import { hasDoubtfulLink } from "./doubtful-links";
+import { passesGate } from "./gate";
+import { privacyOf, type Public, withCoverAsTag } from "./privacy";
 import {
   isOnGoneText,
   isOnWithheldText,
@@ -15,67 +11,73 @@ import {
   withoutWithheldContext,
 } from "./withheld-passages";
 
-/** Omits the notes that are or may have been private, and the others' comments and context in withheld text. */
-export function publicNotes(notes: readonly Note[], known = nothingKnown): readonly Public<Note>[] {
-  // A heading is part of the summary, which may be private.
-  const kept = notes.flatMap(({ underHeading: _heading, ...note }) => {
-    if (isPrivateNote(note) || isOnWithheldText(note, known.isWithheld) || isOnGoneText(note, known)) return [];
-    const shown = withoutNoteComments(withoutGoneSection(withoutWithheldContext(note, known), known));
-    const wasOnlyComment = shown.body === "" && note.body !== "" && !note.citation && !note.target.quote;
-    return wasOnlyComment ? [] : [shown];
-  });
-  const ids = new Set(kept.map(({ id }) => id));
-  const relabelled = kept.map((note) => ({
-    ...note,
-    body: withoutHeadingsInNote(withoutCopiedLabels(note.body, ids), known),
-  }));
-  return withoutUncitedFootnotes(relabelled) as readonly Public<Note>[];
-}
+/** Why a note does not go out. Each completes a phrase such as "2 notes". */
+export const omissions = {
+  private: "marked private, commented or on private text",
+  held: "held back by a private mark elsewhere in the file",
+  gone: "on text that has changed",
+  doubt: "with a label such as “confidential” or a call’s details",
+  link: "with a link to a private file, a heading or a private note",
+  footnote: "with another note’s footnote",
+} as const;
 
-/** Returns the definitions of footnotes in a note's body, even those whose labels only other programs accept. */
-export function footnotesIn(body: string): readonly (Block & { readonly label: string })[] {
-  const lines = splitIntoLines(body);
-  return readBlocks(body).flatMap((block) => {
-    const written = block.kind === "paragraph" ? /^\s*\[(\^[^\]]+)\]:/.exec(lines[block.start] ?? "")?.[1] : undefined;
-    const label = block.kind === "definition" ? block.label : written;
-    return label?.startsWith("^") ? { ...block, label } : [];
-  });
-}
+type Omission = keyof typeof omissions;
 
 /** A footnote's text lies at the end of the file, and so in the last note, whichever note cites it. */
-function withoutUncitedFootnotes(notes: readonly Note[]): readonly Note[] {
-  const cited = new Set(notes.flatMap(({ body }) => (body.includes("[^") ? [...usedReferences(body)] : [])));
-  const shortened = notes.map((note) => {
-    if (!note.body.includes("[^")) return note;
-    const uncited = footnotesIn(note.body).filter(({ label }) => !cited.has(referenceKey(label)));
-    if (uncited.length === 0) return note;
-    const omitted = new Set(uncited.flatMap(linesOfBlock));
-    const lines = splitIntoLines(note.body).filter((_, at) => !omitted.has(at));
-    return { ...note, body: lines.join("\n").trimEnd() };
-  });
-  // One footnote may cite another.
-  return shortened.every((note, at) => note === notes[at]) ? notes : withoutUncitedFootnotes(shortened);
+function hasForeignFootnote(body: string): boolean {
+  const prose = body.split(/^[ \t>]*\[\^[^\]]+\]:/m)[0] ?? "";
+  return [...body.matchAll(/^[ \t>]*(\[\^[^\]]+\]):/gm)].some(([, label = ""]) => !prose.includes(label));
+}
+
+function omissionOf(note: Note, known: KnownText, publicIds: ReadonlySet<string>): Omission | undefined {
+  const cause = privacyOf(note);
+  if (cause === "other mark") return "held";
+  if (cause !== undefined || isOnWithheldText(note, known.isWithheld)) return "private";
+  if (isOnGoneText(note, known)) return "gone";
+  if (!passesGate(note.body)) return "doubt";
+  if (hasDoubtfulLink(note.body, known, publicIds)) return "link";
+  return hasForeignFootnote(note.body) ? "footnote" : undefined;
+}
+
+function omissionsIn(notes: readonly Note[], known: KnownText): ReadonlyMap<Note, Omission> {
+  const ids = new Set(notes.map(({ id }) => id));
+  const omitted = new Map(
+    notes.flatMap((note) => {
+      const omission = omissionOf(note, known, ids);
+      return omission ? [[note, omission] as const] : [];
+    }),
+  );
+  // One of the others may link to a note that has just been omitted.
+  const rest = omitted.size > 0 ? omissionsIn(notes.filter((note) => !omitted.has(note)), known) : [];
+  return new Map([...omitted, ...rest]);
+}
+
+/** Returns the notes that `publicNotes` leaves out, by the reason. */
+export function omittedNotes(
+  notes: readonly Note[],
+  known = nothingKnown,
+): readonly { readonly omission: Omission; readonly notes: readonly Note[] }[] {
+  const omitted = omissionsIn(notes, known);
+  return [...new Set(omitted.values())].map((omission) => ({
+    omission,
+    notes: notes.filter((note) => omitted.get(note) === omission),
+  }));
+}
+
+/** A note keeps all its text. It loses only the heading above it, and the context of its anchor if that is withheld. */
+export function publicNotes(notes: readonly Note[], known = nothingKnown): readonly Public<Note>[] {
+  const omitted = omissionsIn(notes, known);
+  return notes
+    .filter((note) => !omitted.has(note))
+    .map(({ underHeading: _, ...note }) => withoutGoneSection(withoutWithheldContext(note, known), known) as Public<Note>);
 }
 
 /** For a reader who has expressly chosen to export their private notes too. These stay private wherever they go. */
 export const notesWithConsent = (notes: readonly Note[]): readonly Public<Note>[] =>
-  notes.map((note) => withOwnTag(note) as Public<Note>);
+  notes.map((note) => withCoverAsTag(note) as Public<Note>);
 
 /** A section's anchor spells out its heading. */
 function withoutGoneSection(note: Note, { isGone }: KnownText): Note {
   const { section = "", ...target } = note.target;
   return isGone?.(section.replace(/^section-|--\d+$/g, "")) ? { ...note, target } : note;
-}
-
-/** The reader may have typed a comment into the quotation too. */
-function withoutNoteComments(note: Note): Note {
-  const { body, citation, target } = note;
-  const { quote } = target;
-  const shown = withoutComments(body);
-  return {
-    ...note,
-    body: shown === body ? body : shown.replace(/^\s*\n/, "").trimEnd(),
-    ...(citation && { citation: citationBeforeComment(citation) }),
-    ...(quote && { target: { ...target, quote: { ...quote, exact: quotationBeforeComment(quote.exact) } } }),
-  };
 }

@@ -13,12 +13,11 @@ import { collapseWhitespace } from "../../base/text";
 import { endingInBlankLine, keepingLineEndings, withLineFeeds } from "../lossless";
 import { findFrontMatter, withoutFrontMatter } from "../markdown/front-matter";
 import type { LabRegistry, Reading } from "../model/session";
-import { isPrivateFile } from "../publishing/private-files";
 import { remarksFolder } from "../session/remarks-file";
 import { parseRemarks } from "./parse-remarks";
-import { publicRemarksText } from "./public-remarks";
 import { renderRemarks, type Subject } from "./reading-remarks";
 import { briefHeading, commentaryReading, type Remarks, type WrittenRemark } from "./remark";
+import { sharedRemarks } from "./shared-remarks";
 
 /** JSON is valid YAML, and quotes whatever a PDF may contain. */
 const yamlFields = (fields: object, indent = ""): string =>
@@ -81,10 +80,7 @@ export const withoutRemark = (text: string, id: string, registry: LabRegistry): 
       .join("\n");
   });
 
-/** The front matter may make the whole file private. */
-const publicBodyOf = (text: string): string => (isPrivateFile(text) ? "" : publicRemarksText(withoutFrontMatter(text)));
-
-/** Returns a commentary's remarks as those of a session's reading. What the reader has tagged private is flagged. */
+/** Returns a commentary's remarks as those of a session's reading. Those that cannot be shared are flagged. */
 export function renderCommentary(text: string, { season, session, reading }: Subject, registry: LabRegistry): Remarks {
   const source = withoutFrontMatter(text);
   const withSource = (shown: string) => {
@@ -93,7 +89,7 @@ export function renderCommentary(text: string, { season, session, reading }: Sub
     const readings = own.readings.map((each) => (each.id === reading ? { ...each, remarks } : each));
     return { ...own, readings, drafted: "assistant" } as const;
   };
-  const shown = publicBodyOf(text);
+  const shown = sharedRemarks(text).text;
   const drafted = { ...withSource(source), ...(shown !== source && { publicVersion: withSource(shown) }) };
   const rendered = renderRemarks({ season, session: drafted, reading }, registry);
   // Each session has its own id for the paper.
@@ -107,7 +103,7 @@ export function renderCommentary(text: string, { season, session, reading }: Sub
 /** A title that is too short to identify a paper still finds a guide that has it as its short name. */
 const shortLengthMax = 24;
 
-/** Returns the files of a guide folder named `id`, which hold a commentary without its private text. */
+/** Returns the files of a guide folder named `id`, which hold a commentary without its private remarks. */
 export function commentaryAsGuide(text: string, id: string, paper: Reading) {
   const { kind, title, authors, year, venue, link, sameAs } = paper;
   const path = `${remarksFolder}/${id}.md`;
@@ -116,8 +112,10 @@ export function commentaryAsGuide(text: string, id: string, paper: Reading) {
     { role: "primary", kind, title, authors, year, venue, link, sameAs, remarks: path },
     "    ",
   );
+  const { text: shared, stop } = sharedRemarks(withLineFeeds(text));
   return {
-    remarks: { path, text: `${publicBodyOf(withLineFeeds(text)).trim()}\n` },
+    stop,
+    remarks: { path, text: `${shared.trim()}\n` },
     guide: `---\n${guide}drafted: assistant\nreadings:\n  - id: ${commentaryReading}\n${reading}---\n`,
   };
 }

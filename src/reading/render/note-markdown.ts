@@ -6,13 +6,11 @@ import { upperFirst } from "../../base/text";
 import { htmlAttributes } from "../markdown/escape";
 import { splitAtTags } from "../markdown/notes-tags";
 import { wikiLinkPattern } from "../model/personal-links";
-import { findRanges, hasRangeMark } from "../publishing/private-ranges";
-import { linesWithoutCode } from "../markdown/inline-model";
 import { notePicture, personalLink } from "./links-plugin";
 import { contextFromEnv, contextToEnv, type MarkdownContext } from "./markdown-context";
 import { typeset } from "../markdown/maths-plugin";
 import { createBaseMarkdown } from "./base-markdown";
-import { shadingPlugin, withheldLinesKey } from "../markdown/shading-plugin";
+import { shadingPlugin } from "../markdown/shading-plugin";
 import { answerParts } from "../model/asked-question";
 
 const md = createBaseMarkdown({ breaks: true })
@@ -25,10 +23,8 @@ const md = createBaseMarkdown({ breaks: true })
   .use(footnotes)
   .use(shadingPlugin);
 
-export function renderNote(body: string, context: MarkdownContext): string {
-  const withheld = hasRangeMark(body) ? findRanges(linesWithoutCode(body)).enclosed : undefined;
-  return md.render(body, { ...contextToEnv({ ...context, isNote: true }), [withheldLinesKey]: withheld }).trimEnd();
-}
+export const renderNote = (body: string, context: MarkdownContext): string =>
+  md.render(body, contextToEnv({ ...context, isNote: true })).trimEnd();
 
 function plainHeadings(on: MarkdownIt): void {
   on.core.ruler.push("plain-headings", ({ tokens }) => {

@@ -34,7 +34,7 @@ export interface RelatedText extends Pick<RankedText, "kind" | "title" | "text">
 export interface Related {
   /** At most two texts that are close enough to show, the better first. */
   readonly items: readonly RelatedText[];
-  /** The closest texts, however poor, for a language model to choose from. */
+  /** The closest texts, however poor, for a language model to choose from. None is a session's own prose. */
   readonly context: readonly RelatedText[];
 }
 
@@ -52,10 +52,12 @@ export interface LibraryGuide {
   readonly read: () => IndexedGuide;
 }
 
-/** Every text in here may be sent to a language model, so none may be private. */
+/** No text in here may be private. */
 export interface RelatedSources {
   /** Undefined if the session has no public text. */
   readonly own: IndexedGuide | undefined;
+  /** Whether `own` is a guide to a paper. Of any other session, a model gets only the remarks. */
+  readonly isOwnAGuide: boolean;
   readonly loans: readonly Loan[];
   /** The built-in guides and the lenders, without the session itself. */
   readonly library: readonly LibraryGuide[];
@@ -98,22 +100,23 @@ export function relatedFinder(sources: RelatedSources, reading: string | undefin
     ],
     names,
   );
+  const ownProse = new Set(sources.isOwnAGuide ? [] : ownTexts.filter(({ kind }) => kind !== "remark"));
   return (inquiry) => {
-    const ranked = ranker.rank(inquiry).slice(0, contextMax);
-    const context = ranked.map(({ text: { kind, title, lead, text, source, link } }) => {
-      return {
-        kind,
-        title: withoutSectionNumber(title),
-        lead: withoutDragging(lead),
-        text: withoutDragging(text),
-        source,
-        link,
-      };
-    });
-    const close = closeEnough(ranked);
-    return { items: context.filter((_, at) => close.some((each) => each === ranked[at])).slice(0, itemsMax), context };
+    const ranked = ranker.rank(inquiry);
+    const context = ranked.filter(({ text }) => !ownProse.has(text)).slice(0, contextMax);
+    const items = closeEnough(ranked.slice(0, contextMax)).slice(0, itemsMax);
+    return { items: items.map(({ text }) => asRelated(text)), context: context.map(({ text }) => asRelated(text)) };
   };
 }
+
+const asRelated = ({ kind, title, lead, text, source, link }: Candidate): RelatedText => ({
+  kind,
+  title: withoutSectionNumber(title),
+  lead: withoutDragging(lead),
+  text: withoutDragging(text),
+  source,
+  link,
+});
 
 /** Drops the invitations to handle a picture, because a related text is shown without its picture. */
 const withoutDragging = (text: string): string =>

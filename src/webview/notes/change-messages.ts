@@ -2,7 +2,7 @@
 import { isOnAgenda } from "../../reading/meeting/agenda-notes";
 import { isSavedAs } from "../../reading/notes/note-body";
 import type { NoteChange } from "../../reading/notes/note-change";
-import { hasComment } from "../../reading/notes/personal-notes";
+import { hasCommentMark } from "../../reading/publishing/privacy";
 import type { Note } from "../../wire/note";
 import { noteKindLabels } from "./note-kinds";
 import { isSummary } from "../../reading/model/note";
@@ -26,7 +26,7 @@ const mergedMessage = "This note was changed elsewhere while you were editing it
 
 /** Names text that the reader may not expect to go with a note, since it may have been typed into the file. */
 function deletedText(note: Note | undefined): string {
-  if (note && hasComment(note)) return " and its hidden comment";
+  if (note && hasCommentMark(note.body)) return " and its hidden comment";
   return note?.kind === "highlight" && note.body !== "" ? " and its text" : "";
 }
 

@@ -1,7 +1,6 @@
 // Says who can read a note, and lets its writer change that: a menu on a card, and a switch in an editor.
 import type { JSX, Ref } from "preact";
 import { isOnPaper, isSummary, type NoteAudience, noteAudiences } from "../../reading/model/note";
-import { type PersonalCause, personalCauseOf } from "../../reading/notes/personal-notes";
 import { type PrivacyCause, privacyOf } from "../../reading/publishing/privacy";
 import { Icon } from "../../views/icon";
 import type { Note, NoteGroup } from "../../wire/note";
@@ -33,18 +32,15 @@ function describe(audience: NoteAudience, website: Website): string {
 const privacyReasons: Readonly<Record<PrivacyCause, string>> = {
   tag: "it is tagged #private",
   file: "its whole file is tagged as private",
-  section: "it is under a heading, paragraph or list item tagged #private",
   passage: "it is on private text",
-  comment: "it is inside a comment in its file",
+  comment: "it has a comment (%% or <!--)",
+  "other mark": "its file has a private mark that may be meant for it, or the property “held-back”",
   "note above": "part of it directly follows a private note in its file",
-  "text below": "private text directly follows it in its file",
   copy: "it is private in a conflict copy of its file",
 };
 
-const explain = (cause: PersonalCause): string =>
-  cause === "own comment"
-    ? "The group gets none of this, because it has a comment (%% or <!--)."
-    : `Exports and websites leave all of this out, because ${privacyReasons[cause]}.`;
+export const explainPrivacy = (cause: PrivacyCause): string =>
+  `Exports and websites leave all of this out, because ${privacyReasons[cause]}.`;
 
 /** Whether the note is on something that the group has. `isAboutPaper` is false for the text around the paper. */
 const canShare = (group: NoteGroup | undefined, isAboutPaper: boolean, note: Note | undefined): boolean =>
@@ -59,13 +55,13 @@ interface MenuProps {
 export function AudienceMenu({ note, choose }: MenuProps): JSX.Element | null {
   const group = useStore(pageGroup);
   const { audience = "personal", author } = note;
-  const cause = author === undefined && group ? personalCauseOf(note) : privacyOf(note);
+  const cause = privacyOf(note);
   // A note that is withheld out of caution stays in the group's file without a warning, so it must not look personal.
   if (cause !== undefined && (audience === "personal" || note.isExposed || author !== undefined))
     return (
-      <span class="note-audience note-lock" title={explain(cause)}>
+      <span class="note-audience note-lock" title={explainPrivacy(cause)}>
         <Icon name="lock" />
-        Private<span class="visually-hidden">. {explain(cause)}</span>
+        Private<span class="visually-hidden">. {explainPrivacy(cause)}</span>
       </span>
     );
   if (author !== undefined || (!group && audience === "personal")) return null;
@@ -102,7 +98,7 @@ export function AudienceMenu({ note, choose }: MenuProps): JSX.Element | null {
 interface NoticeProps {
   readonly audience: NoteAudience;
   /** What makes the text private as it now stands, which overrides `audience`. */
-  readonly cause: PersonalCause | undefined;
+  readonly cause: PrivacyCause | undefined;
   /** Undefined for a new note. */
   readonly note: Note | undefined;
   /** Set for a summary, which no website includes. */
@@ -150,9 +146,9 @@ export function AudienceNotice({
   return (
     <p class="audience-notice" id={id} aria-live="polite">
       {isUnsaved && <b>This draft is not saved yet. </b>}
-      {cause && (readers || cause !== "own comment") ? (
+      {cause ? (
         <>
-          <Icon name="lock" /> Private. {explain(cause)}
+          <Icon name="lock" /> Private. {explainPrivacy(cause)}
         </>
       ) : (
         readers && describe(audience, isNeverPublished ? undefined : readers.website)
@@ -167,7 +163,7 @@ export function AudienceRow({
   ...props
 }: SwitchProps & { readonly row?: Ref<HTMLDivElement> }): JSX.Element | null {
   const group = useStore(pageGroup);
-  if (!group && (props.cause ?? "own comment") === "own comment" && props.note?.audience !== "group") return null;
+  if (!group && !props.cause && props.note?.audience !== "group") return null;
   return (
     <div class="audience-row" ref={row}>
       <AudienceSwitch {...props} />

@@ -15,7 +15,7 @@ import {
 } from "./note-location";
 import { isSummary, type NoteAudience } from "../../reading/model/note";
 import { withHeadingsDemoted } from "../../reading/notes/note-body";
-import { type PersonalCause, personalCauseOf } from "../../reading/notes/personal-notes";
+import { type PrivacyCause, privacyOf } from "../../reading/publishing/privacy";
 import { defaultAudience } from "./page-group";
 import { blankQuestion } from "../../reading/model/asked-question";
 
@@ -122,7 +122,7 @@ export const audienceField = (audience: NoteAudience, note: Note): Pick<NoteFiel
 export const privacyOfDraft = (
   { text, target, citation }: NoteDraft,
   note: Note | undefined,
-): PersonalCause | undefined => personalCauseOf({ body: text, target, citation, coveredBy: note?.coveredBy });
+): PrivacyCause | undefined => privacyOf({ body: text, target, citation, coveredBy: note?.coveredBy });
 
 /** Returns the change that saves a draft. If its note has been deleted meanwhile, the draft becomes a new note. */
 export function changeFromDraft(draft: NoteDraft, notes: readonly Note[], locator: NoteLocator): NoteChange {

@@ -9,7 +9,7 @@ import { announce, announceFailure } from "../ui/status";
 import { useUniqueId } from "../ui/use-unique-id";
 import { continueList, insertPicture, pastedPicture, type StorePicture, toggleEmphasis, type } from "./field-editing";
 import { shadingIf } from "../../reading/markdown/shading-plugin";
-import { makesNotePrivate } from "../../reading/publishing/privacy";
+import { privacyOfText } from "../../reading/publishing/privacy";
 import { FormulaPreview } from "./formula-preview";
 
 /** What a field needs from the editor. */
@@ -100,7 +100,7 @@ export function NoteField({ field, host, tags, change, ...attributes }: Props): 
       <textarea
         {...attributes}
         {...(isOpen && { "aria-controls": id, "aria-activedescendant": `${id}-${active}` })}
-        {...shadingIf(makesNotePrivate(attributes.value))}
+        {...shadingIf(privacyOfText(attributes.value) !== undefined)}
         ref={field}
         onKeyDown={onKeyDown}
         onPaste={onPaste}

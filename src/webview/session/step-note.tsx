@@ -8,7 +8,7 @@ import { useStore } from "../platform/store";
 import { announce } from "../ui/status";
 import { DraftForm, questionActions } from "./notes/draft-form";
 import type { PathHost } from "./step-props";
-import { personalCauseOfText } from "../../reading/notes/personal-notes";
+import { privacyOfText } from "../../reading/publishing/privacy";
 import { AudienceRow } from "../notes/note-audience";
 import { defaultAudience } from "../notes/page-group";
 
@@ -76,7 +76,7 @@ export function StepNote({ host, session }: { readonly host: PathHost; readonly 
         >
           <AudienceRow
             audience={audience}
-            cause={personalCauseOfText(draft.text)}
+            cause={privacyOfText(draft.text)}
             note={undefined}
             isAboutPaper={false}
             choose={(chosen) => void drafts.put({ ...draft, audience: chosen })}

@@ -8,7 +8,7 @@ import { KeyedQueue } from "../../wire/queue";
 import { audienceField, audienceOfDraft, newNoteId } from "../notes/note-drafts";
 import type { NoteService } from "../notes/note-service";
 import type { NoteAudience } from "../../reading/model/note";
-import { type PersonalCause, personalCauseOfText } from "../../reading/notes/personal-notes";
+import { type PrivacyCause, privacyOfText } from "../../reading/publishing/privacy";
 import { defaultAudience } from "../notes/page-group";
 
 export interface Question {
@@ -58,8 +58,8 @@ export class WrittenAnswer {
   }
 
   /** What makes the text private, whatever its audience. */
-  get privacy(): PersonalCause | undefined {
-    return personalCauseOfText(this.text) ?? this.note?.coveredBy;
+  get privacy(): PrivacyCause | undefined {
+    return privacyOfText(this.text) ?? this.note?.coveredBy;
   }
 
   /** An answer leaves the group's folder immediately, but enters it only when it is saved. */

@@ -4,7 +4,6 @@ import { replaceSpans, sliceOf, type Span } from "../../../reading/markdown/span
 import type { Note } from "../../../reading/model/note";
 import type { NoteChange, NoteFields } from "../../../reading/notes/note-change";
 import { pictureIdIn, pictureNameIn } from "../../../reading/notes/picture-names";
-import { citationBeforeComment, findComments, withoutComments } from "../../../reading/publishing/comments";
 
 interface PastedLink extends Span {
   readonly path: string;
@@ -58,20 +57,6 @@ export function changeWithPictureLinks(change: NoteChange, paths: Relinking): No
 export const picturesIn = ({ body = "", citation }: NoteFields): readonly string[] =>
   [...pastedLinksIn(body).map(({ path }) => path), citation?.picture ?? []].flat().map(pictureNameIn);
 
-/** Returns the part of a note whose pictures a group may get: not those in a comment or a private range. */
-export const withoutPrivatePictures = ({ body, citation }: NoteFields): NoteFields => ({
-  ...(body !== undefined && { body: withoutComments(body) }),
-  ...(citation && { citation: citationBeforeComment(citation) }),
-});
-
-/** A mark that is never closed hides only the rest of its own note, so the file's later pictures are still in use. */
-function mentionsOutsideComments(markdown: string, words: string): boolean {
-  if (!markdown.includes(words)) return false;
-  const text = markdown.replace(/\r\n?/g, "\n");
-  const closed = findComments(text).filter(({ isClosed }) => isClosed);
-  return replaceSpans(text, closed, () => "").includes(words);
-}
-
 /** Returns the pictures that none of the texts shows. The images of one area, from several PDFs, count as one. */
 export const unusedPictures = (names: readonly string[], texts: readonly string[]): readonly string[] =>
-  names.filter((name) => !texts.some((text) => mentionsOutsideComments(text, `${pictureIdIn(name)}.`)));
+  names.filter((name) => !texts.some((text) => text.includes(`${pictureIdIn(name)}.`)));

@@ -2,9 +2,9 @@
 import type { Note } from "../../../reading/model/note";
 import type { Session } from "../../../reading/model/session";
 import { applyNoteChange, changedNoteId, type NoteChange } from "../../../reading/notes/note-change";
-import { picturesIn, withoutPrivatePictures } from "./picture-links";
+import { picturesIn } from "./picture-links";
 import type { Place, Plan, Snapshot } from "./plan";
-import { mustStayPersonal, picturesFor, planPictureWithdrawal } from "./sharing";
+import { mustStayPersonal, planPictureWithdrawal } from "./sharing";
 
 type Route =
   | { readonly to: "same file" }
@@ -13,7 +13,7 @@ type Route =
 
 /**
  * Decides whether a change may be saved in a file that is not personal, and that has these notes. A note that becomes
- * private leaves together with the other private ones, because it may hold the heading that makes them private.
+ * private leaves together with the other private ones.
  */
 export function routeOf(change: NoteChange, notes: readonly Note[], session: Session): Route {
   const current = notes.find(({ id }) => id === changedNoteId(change));
@@ -26,7 +26,7 @@ export function routeOf(change: NoteChange, notes: readonly Note[], session: Ses
 /** Every picture starts in the `personal` place, and is copied to another only with a note that shows it. */
 export function planChange(change: NoteChange, place: Place, personal: Place): Plan {
   if (place.access === "personal" || change.kind === "delete") return [{ kind: "change", place, change }];
-  const names = picturesFor(change.kind === "add" ? change.note : change.fields, place);
+  const names = picturesIn(change.kind === "add" ? change.note : change.fields);
   return [{ kind: "change", place, change, pictures: { from: personal, names } }];
 }
 
@@ -36,7 +36,7 @@ export function planChange(change: NoteChange, place: Place, personal: Place): P
  */
 export function planDroppedPictures(before: Snapshot, id: string, saved: Note | undefined): Plan {
   const former = before.notes.filter((note) => note.id === id).flatMap(picturesIn);
-  const kept = saved && picturesIn(withoutPrivatePictures(saved));
+  const kept = saved && picturesIn(saved);
   return kept && former.every((name) => kept.includes(name))
     ? []
     : planPictureWithdrawal(before, before.texts.markdown);

@@ -12,7 +12,7 @@ import type { NoteFiles } from "../../library/note-locations";
 import { replacedPapersOf } from "./file-details";
 import { picturesIn, withPictureLinks } from "./picture-links";
 import { NoteNotSavedError, noteRemovedMessage, type Place, type Plan, type Snapshot, type Step } from "./plan";
-import { mustStayPersonal, picturesFor, planPictureWithdrawal, withPublicContext } from "./sharing";
+import { mustStayPersonal, planPictureWithdrawal, withPublicContext } from "./sharing";
 
 /** What the destination's session calls a note's reading and step. */
 export type NoteNames = Pick<Note, "citation" | "answers">;
@@ -49,7 +49,7 @@ interface MoveRequest extends Pick<Move, "from" | "to" | "note"> {
 /** Throws if a group would get a private note. A group gets only the first section of a summary. */
 export function decideMove({ from, to, note, names, isPrivateInCopy }: MoveRequest): Move {
   const renamed = { ...note, ...names };
-  if (to.access !== "shared") return { from, to, note, copy: relinked(renamed, from, to), rest: "" };
+  if (to.access !== "shared") return { from, to, note, copy: relinked(withCoverAsTag(renamed), from, to), rest: "" };
   const { first, rest } = isSummary(note)
     ? splitSummary(parseFiles(from.texts, from.entry.session))
     : { first: note.body, rest: "" };
@@ -58,13 +58,13 @@ export function decideMove({ from, to, note, names, isPrivateInCopy }: MoveReque
   // Only the context that the copy has lost may show that its words are on private text.
   if (isPrivateInCopy || privacyOf(note) || isOnPrivatePassage(renamed, session) || mustStayPersonal(copy, session))
     throw new NoteNotSavedError(
-      "This note stays personal, because it is private, has a comment or is on private text.",
+      "This note stays personal, because it is private, is held back or is on private text.",
     );
   return { from, to, note, copy, rest };
 }
 
 export const planCopy = ({ from, to, copy }: Move): Plan => [
-  { kind: "append", place: to, notes: [copy], pictures: { from, names: picturesFor(copy, to) } },
+  { kind: "append", place: to, notes: [copy], pictures: { from, names: picturesIn(copy) } },
 ];
 
 /** A merge keeps each paragraph whole, but may put others between them. */
@@ -108,10 +108,9 @@ export function planRemoval({ from, note, rest }: Move): Plan {
   return [step, ...planPictureWithdrawal(from, from.texts.markdown)];
 }
 
-/** Adds to the notes that leave a file any text that may continue a private one, or be continued by private text. */
+/** Adds to the notes that leave a file a summary that may continue a private one. */
 export function withDoubtfulNotes(leaving: readonly Note[], { notes }: Snapshot): readonly Note[] {
-  const isDoubtful = (note: Note): boolean => ["note above", "text below"].includes(privacyOf(note) ?? "");
-  const doubtful = leaving.some(isMarkedPrivate) ? notes.filter(isDoubtful) : [];
+  const doubtful = leaving.some(isMarkedPrivate) ? notes.filter(({ coveredBy }) => coveredBy === "note above") : [];
   return uniqueBy([...leaving, ...doubtful], ({ id }) => id);
 }
 
@@ -126,11 +125,9 @@ export function planPersonalCopies(notes: readonly Note[], from: Snapshot, to: P
 
 /** Orders the removal of several notes, so that those which are still in the file stay as private as they were. */
 export function inOrderOfRemoval(notes: readonly Note[]): readonly Note[] {
-  // A heading or a comment's mark outlives its note while it covers others, so those go first.
-  const commented = notes.filter(({ coveredBy }) => coveredBy === "comment");
-  // A note would be tagged in the group's file if the note whose tag covers it left first.
+  // A summary would be tagged in the group's file if the note whose tag covers it left first.
   const untagged = notes.filter((note) => privacyOf(note) !== "tag");
-  return [...new Set([...commented, ...untagged.toReversed(), ...notes.toReversed()])];
+  return [...new Set([...untagged.toReversed(), ...notes.toReversed()])];
 }
 
 /** Plans the removal of one of the notes that `planPersonalCopies` has copied. */

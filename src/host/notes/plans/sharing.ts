@@ -1,17 +1,14 @@
-// What a group may get of a note: whether it may have the note at all, and which of its context and pictures.
+// What a group may get of a note: whether it may have the note at all, and which of its context.
 import type { Session } from "../../../reading/model/session";
 import type { AddedNote, NoteChange, NoteFields } from "../../../reading/notes/note-change";
 import { isOnPrivatePassage, type NewNote } from "../../../reading/notes/notes";
-import { hasComment } from "../../../reading/notes/personal-notes";
 import { hasPrivateTag, isMarkedPrivate } from "../../../reading/publishing/privacy";
 import { withheldIn, withoutWithheldContext } from "../../../reading/publishing/withheld-passages";
-import { picturesIn, withoutPrivatePictures } from "./picture-links";
 import type { Place, Plan } from "./plan";
 
 /** A note's anchor repeats the text around its passage, so the tag counts there too. */
 export const mustStayPersonal = (note: AddedNote, session: Session): boolean =>
   isMarkedPrivate(note) ||
-  hasComment(note) ||
   hasPrivateTag(JSON.stringify([note.target, note.citation])) ||
   isOnPrivatePassage(note, session);
 
@@ -41,10 +38,6 @@ export function divideNotes(notes: readonly NewNote[], session: Session): Divide
   const shared = notes.filter((note) => !personal.includes(note)).map((note) => withPublicContext(note, session));
   return { personal, shared };
 }
-
-/** Returns the names of the pictures that go with a note into a place. */
-export const picturesFor = (note: NoteFields, { access }: Place): readonly string[] =>
-  picturesIn(access === "shared" ? withoutPrivatePictures(note) : note);
 
 /** Plans the withdrawal of the pictures that text has left behind in a group's folder. */
 export const planPictureWithdrawal = (place: Place, before: string): Plan =>

@@ -46,11 +46,18 @@ export async function shareCommentary(
   if (!root) return;
   const used = [...(await listFolder(root)), ...sessions.flatMap(({ season, session }) => [season.id, session.id])];
   const id = uniquePaperId(reading.title.replace(/:.*/s, ""), new Set(used.map((name) => name.toLowerCase())));
-  const { remarks, guide } = (await lazy.typesetting()).commentaryAsGuide(text, id, reading);
+  const { remarks, guide, stop } = (await lazy.typesetting()).commentaryAsGuide(text, id, reading);
+  if (stop)
+    throw new Error(
+      vscode.l10n.t(
+        "Nothing was shared. Line {0} of the commentary has a private mark or a comment that is not confined to one remark.",
+        stop.line + 1,
+      ),
+    );
   if (remarks.text.trim() === "")
     throw new Error(vscode.l10n.t("This commentary is marked private, so it cannot be shared."));
   const detail = vscode.l10n.t(
-    "It is copied to sessions/{0}. Members get it only when you commit and push that folder, or send it to them. It appears in every session on this paper, in its meeting and on the website, labelled “Drafted by an assistant”. Your notes and questions are not shared.",
+    "It is copied to sessions/{0}. Members get it only when you commit and push that folder, or send it to them. It appears in every session on this paper, in its meeting and on the website, labelled “Drafted by an assistant”. Your notes, your questions and any remark with a private mark or a comment are not shared.",
     id,
   );
   const question = vscode.l10n.t("Share the commentary on “{0}” with the group?", reading.title);

@@ -2,7 +2,7 @@
 import * as vscode from "vscode";
 import { stringOrEmpty } from "../../../base/json";
 import { questionMessage } from "../../../reading/chat/message-format";
-import { questionForChat } from "../../../reading/publishing/public-question";
+import { publicQuestion } from "../../../reading/publishing/public-question";
 import { textAround } from "../../../reading/publishing/withheld-passages";
 import { writePlaceLink } from "../../../wire/link-text";
 import type { askHostContract } from "../../../wire/meeting";
@@ -41,8 +41,9 @@ export const askHandlers = (
     const entry = await meetingFor(library, page());
     const { season, seasonName, session } = entry;
     await memory.update(authorKey, question.by);
+    const shown = publicQuestion(question, textAround(session, season));
     if (route === "agenda") {
-      await addQuestionsTo(library, entry, [question]);
+      await addQuestionsTo(library, entry, [shown]);
       const outcome = (await isInRepository(entry))
         ? vscode.l10n.t("Added to your copy of “{0}”. Commit and push the new file to share it.", session.title)
         : vscode.l10n.t("Added to “{0}”. It reaches the website when that is next published.", session.title);
@@ -50,7 +51,6 @@ export const askHandlers = (
     }
     const pageUrl =
       sessionWebLink(entry) ?? writePlaceLink(linkBase, { kind: "session", id: session.id, season: seasonName });
-    const shown = questionForChat(question, textAround(session, season));
     const outcome = await deliverQuestion(questionMessage(shown, pageUrl), {
       destination: route === "copy" ? undefined : season.ask,
       sessionTitle: session.title,

@@ -9,6 +9,7 @@ import { describeBackground } from "../../../site/paper-background";
 import type { relatedContract } from "../../../wire/related";
 import type { RpcHandlers } from "../../../wire/rpc";
 import { allSessions, type SessionEntry } from "../../library/catalogue";
+import { hasOwnProse } from "../../library/known-text";
 import type { SessionLibrary } from "../../library/library";
 import type { UserLabs } from "../../library/simulations/user-labs";
 import { lazy } from "../../platform/lazy";
@@ -68,6 +69,7 @@ async function createFinder(
   const guides = sessions.map((each) => ({ ...each, id: nameOf(each), isBuiltIn: false }));
   const sources = {
     own: entry.origin === "pdf" || entry.session.isPrivate ? undefined : read(entry),
+    isOwnAGuide: !hasOwnProse(entry),
     loans: finding.loansOf(entry.session),
     library: [...(entry.session.borrowed ?? []), ...builtIn].map((guide) => ({
       name: nameOf(guide),

@@ -9,7 +9,6 @@ import { blankQuestion, inertLine, turnsIn, withAnswer, withFollowUp } from "../
 import type { Path } from "../../../reading/path/path";
 import { hasPrivateMarks, isPrivateNote } from "../../../reading/publishing/privacy";
 import { type LanguageModel, replyLengthMax } from "../../../wire/language-model";
-import { withPublicText } from "../../platform/load-privacy-filter";
 import { findRelated } from "../related/related";
 import type { PathHost } from "../step-props";
 import { type AnswerSource, draftOn, loadSource, passageOf, readingOf, sectionOf } from "./answer-source";
@@ -23,7 +22,7 @@ interface Question {
 }
 
 export class Conversation extends Exchange {
-  readonly privacyNotice = "This question, or what it is about, is private, so it is not sent to a model.";
+  readonly privacyNotice = "This question is private, or is about private text or the session’s own, so it is not sent to a model.";
   readonly reading: string | undefined;
   /** What the latest request drew on. A PDF may have been attached since the pane opened. */
   latestSource: AnswerSource | undefined;
@@ -64,11 +63,11 @@ export class Conversation extends Exchange {
   protected async prepare(): Promise<Prepared | undefined> {
     const question = await this.#question();
     if (!question) return undefined;
-    const { title, paper, commentary, draft } = question.parts;
+    const { title, paper, commentary, draft, passage } = question.parts;
     const related = commentary.length > 0 || draft ? ", with the closest parts of the commentary" : "";
     return {
       consentKey: question.source.consentKey,
-      contents: { title, hasPaper: paper !== undefined, extras: `, your question and its passage${related}` },
+      contents: { title, hasPaper: paper !== undefined, extras: `, your question${passage && " and its passage"}${related}` },
       send: (model, signal) => this.#send(model, question, signal),
       forChat: () => {
         const request = answerRequest(question.parts);
@@ -84,24 +83,23 @@ export class Conversation extends Exchange {
     const note = this.note.current;
     const { body, target, citation, answers } = note;
     const asked = { body, target, citation, answers, reading: this.reading };
-    if (isPrivateNote(note) || (await this.host.editor?.("isPrivateQuestion", asked))?.isPrivate) return undefined;
-    let turns = turnsIn(body);
-    const typed = turns.at(-1) ?? turns[0];
-    await withPublicText(body, (text) => void (turns = turnsIn(text)));
+    const verdict = await this.host.editor?.("isPrivateQuestion", asked);
+    const turns = turnsIn(body);
     const { question, answer: isAnswered } = turns.at(-1) ?? turns[0];
-    // The whole of the question was in a comment.
-    if (question === "" || isAnswered) return undefined;
-    const [source, { context }] = await Promise.all([this.source(), this.related(typed.question)]);
+    // “Explain this” means nothing without its passage.
+    const needsOwnProse = verdict?.isOnOwnProse && question === blankQuestion;
+    if (isPrivateNote(note) || verdict?.isPrivate || needsOwnProse || question === "" || isAnswered) return undefined;
+    const [source, { context }] = await Promise.all([this.source(), this.related(question)]);
     this.latestSource = source;
-    const { title, pdf, menu, page } = source;
+    const { title, pdf, page } = source;
+    const menu = source.menu.filter(({ description }) => !verdict?.ownRules?.includes(description));
     // Once a question has an answer, the reader may have added notes of their own below its first paragraph.
     const earlier = turns.flatMap(({ question: before, answer }) =>
       answer ? { question: before.split(/\n\s*\n/)[0] ?? "", reply: readSavedReply(answer.text) } : [],
     );
     const paper = pdf && { text: pdf.passages.paper, labels: pdf.labels };
-    // The reader may have typed a comment into the quotation too.
     const quoted = passageOf(note, this.path);
-    const passage = hasPrivateMarks(quoted) ? "" : quoted;
+    const passage = verdict?.isOnOwnProse || hasPrivateMarks(quoted) ? "" : quoted;
     const draft = draftOn(note, source);
     return { source, parts: { title, paper, menu, commentary: context, page, passage, draft, earlier, question } };
   }

@@ -1,9 +1,7 @@
 // The reader's own notes on a whole section.
 import type { JSX } from "preact";
 import type { ReadStep } from "../../../reading/path/path";
-import { hasPrivateMarks } from "../../../reading/publishing/privacy";
 import { savesItself } from "../../notes/use-autosave";
-import { loadPrivacyFilter } from "../../platform/load-privacy-filter";
 import { Alert } from "../../ui/alert";
 import { Button } from "../../ui/button";
 import { announceFailure } from "../../ui/status";
@@ -53,12 +51,9 @@ function AskAboutSection({
   answer,
 }: StepProps<ReadStep> & Pick<AnswerState, "answer">): JSX.Element | null {
   const group = useLoaded(host.group).value;
-  const isMarked = hasPrivateMarks(answer.text);
-  const filter = useLoaded(async () => (isMarked ? loadPrivacyFilter() : undefined), String(isMarked)).value;
-  const text = isMarked ? (filter?.publicQuestionText(answer.text) ?? "") : answer.text;
-  const question = text.split("\n").findLast((line) => /[?？]/.test(line));
+  const question = answer.text.split("\n").findLast((line) => /[?？]/.test(line));
   const draft = answer.note && host.drafts.get("question", askKey(answer.note.id));
-  if (group?.name === undefined || question === undefined || answer.note?.coveredBy) return null;
+  if (group?.name === undefined || question === undefined || answer.privacy) return null;
   if (draft && !draft.sent)
     return <AskForm {...{ host, group, draft }} takesFocus onSent={(sent) => host.drafts.put(sent)} />;
   const ask = async (): Promise<void> => {

@@ -1,0 +1,43 @@
+// Chooses what a group gets of a reader's commentary. A remark goes whole or not at all.
+import { withLineFeeds } from "../lossless";
+import { findFrontMatter } from "../markdown/front-matter";
+import { findDoubts, type LineDoubt } from "../publishing/gate";
+import { withoutPrivateTags } from "../publishing/privacy";
+import { isPrivateFile } from "../publishing/private-files";
+import { opensRange, tagsHeading } from "../publishing/wide-marks";
+import { parseMarkdown } from "../render/markdown";
+import { lineOf } from "../scenes/find-scenes";
+import { remarksSections } from "./remark-blocks";
+
+interface SharedRemarks {
+  /** The commentary's body without the remarks that have a doubt. Empty if the file is private, or if `stop` is set. */
+  readonly text: string;
+  /** A doubt that lies outside the remarks, or may be meant for several. Its line counts from the top of the file. */
+  readonly stop?: LineDoubt;
+}
+
+export function sharedRemarks(commentary: string): SharedRemarks {
+  if (isPrivateFile(commentary)) return { text: "" };
+  const { bodyOffset = 0, bodyLine = 0 } = findFrontMatter(commentary) ?? {};
+  const body = commentary.slice(bodyOffset);
+  const doubts = findDoubts(body);
+  if (doubts.length === 0) return { text: body };
+  const lines = withLineFeeds(body).split("\n");
+  const context = { groups: [], registry: { lab: () => undefined, ids: [] }, home: () => undefined };
+  const sections = remarksSections(parseMarkdown(withoutPrivateTags(lines.join("\n")), context).tokens);
+  const remarks = sections.flatMap((section, at) => {
+    const starts = section.remarks.map(({ cue }) => lineOf(cue));
+    return starts.map((start, index) => ({ start, end: starts[index + 1] ?? sections[at + 1]?.line ?? lines.length }));
+  });
+  const omitted = remarks.filter(({ start, end }) => {
+    const text = lines.slice(start, end).join("\n");
+    // A mark on a remark's very last line may be meant for the heading directly below it.
+    const isConfined = !opensRange(text) && !tagsHeading(lines.slice(start, end + 1).join("\n"));
+    return isConfined && doubts.some(({ line }) => start <= line && line < end);
+  });
+  const isOmitted = (line: number): boolean => omitted.some(({ start, end }) => start <= line && line < end);
+  const stop = doubts.find(({ line }) => !isOmitted(line));
+  return stop
+    ? { text: "", stop: { ...stop, line: bodyLine + stop.line } }
+    : { text: lines.filter((_, line) => !isOmitted(line)).join("\n") };
+}

@@ -47,7 +47,7 @@ function showQuestionsDialog({ library, notes, resources, log }: Dependencies, p
       add: async ({ publish, ...additions }) => {
         const { recaps } = additions;
         // A private question is refused before any session has changed.
-        const questions = additions.questions.map(publicQuestion);
+        const questions = additions.questions.map((question) => publicQuestion(question));
         const uris = [...new Set([...questions, ...recaps].map(({ session }) => session))];
         for (const uri of uris) {
           const own = questions.filter(({ session }) => session === uri);

@@ -267,7 +267,9 @@ function withPrivacyKept(
 ): string {
   if (!isHeldBack(parseFiles(before, session), before.markdown)) return markdown;
   const file = parseFiles({ markdown, anchors }, session);
-  return isHeldBack(file, markdown) || noteBlocks(file).length === 0 ? markdown : withHeldProperty(markdown, file.eol);
+  const summary = readSummary(file).text;
+  const wouldRelease = noteBlocks(file).length > 0 || (summary !== "" && privacyOfText(summary) === undefined);
+  return wouldRelease && !isHeldBack(file, markdown) ? withHeldProperty(markdown, file.eol) : markdown;
 }
 
 /** Tags a summary that may continue a private note, once a change has parted the two. */

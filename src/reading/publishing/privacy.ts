@@ -72,7 +72,7 @@ export const publicSeason = memoize((season: Season): PublicSeason => {
 });
 
 /** Needs no parser, so a comment's mark counts even in code, as the tag does. */
-export const hasCommentMark = (text: string): boolean => /%%|<!--/.test(text);
+export const hasCommentMark = (text: string): boolean => /%%|<!--|^[ \t]*\[(?:\/\/|comment)\]:/m.test(text);
 
 type NoteText = Pick<Note, "body" | "target" | "citation" | "coveredBy">;
 

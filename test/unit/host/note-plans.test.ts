@@ -84,7 +84,7 @@ describe("whatever the note", () => {
       ...targets["public words"],
       quote: { ...targets["public words"].quote!, prefix: `#private ${secret} ` },
     }),
-    coveredBy: fc.constantFrom(undefined, undefined, "section" as const, "file" as const),
+    coveredBy: fc.constantFrom(undefined, undefined, "other mark" as const, "file" as const),
   });
   const isPrivate = ({ body, target, coveredBy }: Note): boolean =>
     coveredBy !== undefined || `${body}${target.quote?.exact}`.includes(secret);
@@ -307,7 +307,7 @@ describe("a move", () => {
 
 describe("a move to the personal folder", () => {
   const tagged = noteOf("Mine #private");
-  const doubtful = noteOf("Doubtful", { id: "n-2", coveredBy: "text below" });
+  const doubtful = noteOf("Doubtful", { id: "n-2", coveredBy: "note above" });
   const open = noteOf("Open", { id: "n-3" });
 
   it("takes along the text that may belong to a private note, and tags it", () => {

@@ -25,7 +25,7 @@ const guides = shippedSeasons.flatMap(({ season }) =>
 );
 const own = guides.find(({ name }) => name === "summer-2021/s4");
 const library = guides.filter((guide) => guide !== own);
-const onSpanner = relatedFinder({ own: own?.read(), loans: [], library, ideas, more: {} }, "corbett-spanner");
+const onSpanner = relatedFinder({ own: own?.read(), isOwnAGuide: true, loans: [], library, ideas, more: {} }, "corbett-spanner");
 const titles = (question: string, selection = "", section = "3"): readonly string[] =>
   onSpanner({ question, selection, section }).items.map(({ title }) => title);
 
@@ -49,7 +49,7 @@ it("takes the subject from the selection when the question has none", () => {
 
 it("finds the remark whose title restates the question, whatever is selected", () => {
   const paxos = guides.find(({ name }) => name === "summer-2021/s2")?.read();
-  const find = relatedFinder({ own: paxos, loans: [], library: [], ideas, more: {} }, undefined);
+  const find = relatedFinder({ own: paxos, isOwnAGuide: true, loans: [], library: [], ideas, more: {} }, undefined);
   for (const selection of ["Rome", "Rome cannot tell whether tea was chosen, so it assumes that it was."])
     expect(find({ question: "Why copy a vote from an earlier ballot?", selection }).items).toContainEqual(
       expect.objectContaining({ title: "Why copy a vote from a failed ballot?" }),
@@ -86,7 +86,7 @@ it("offers nothing on the guide's other paper", () => {
 });
 
 it("finds only ideas for a paper without a guide", () => {
-  const find = relatedFinder({ own: undefined, loans: [], library, ideas, more: {} }, "any");
+  const find = relatedFinder({ own: undefined, isOwnAGuide: true, loans: [], library, ideas, more: {} }, "any");
   const { items, context } = find({ question: "what is two-phase locking?", selection: "" });
   expect([items[0]?.title, new Set(context.map(({ kind }) => kind))]).toEqual(["Two-phase locking", new Set(["idea"])]);
 });
@@ -94,4 +94,11 @@ it("finds only ideas for a paper without a guide", () => {
 it("leaves out an invitation to handle the picture", () => {
   const [remark] = onSpanner({ question: "Why keep old versions of the data?", selection: "", section: "1" }).items;
   expect(remark?.lead).toMatch(/^So that you can read .* its own timestamp\.$/);
+});
+
+it("shows a reader the session's own prose, but offers a model only its remarks", () => {
+  const find = relatedFinder({ own: own?.read(), isOwnAGuide: false, loans: [], library: [], ideas: [], more: {} }, undefined);
+  const { items, context } = find({ question: "", selection: "safe time", section: "4.1.3" });
+  expect(items[0]?.kind).toBe("passage");
+  expect(new Set(context.map(({ kind }) => kind))).toEqual(new Set(["remark"]));
 });

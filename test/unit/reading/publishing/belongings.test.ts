@@ -6,10 +6,6 @@ import { withoutPrivateParts } from "../../../../src/reading/publishing/private-
 import { isDeclaredPrivate } from "../../../../src/reading/publishing/private-files";
 import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
 import { publicBrief } from "../../../../src/reading/export/public-brief";
-import { publicNotes } from "../../../../src/reading/publishing/public-notes";
-import { questionForChat } from "../../../../src/reading/publishing/public-question";
-import { minuteLines } from "../../../../src/reading/meeting/public-recap";
-import { textAround } from "../../../../src/reading/publishing/withheld-passages";
 import { parseSession } from "../../../../src/reading/session/parse-session";
 import { readSeason } from "../../../../src/reading/season/read-season";
 
@@ -66,65 +62,10 @@ describe("a link to a heading", () => {
     expect(withoutPrivateText(`${link}\n\n## ${heading}\n`)).not.toContain("qq"),
   );
 
-  it("is lost from a note unless its words are known to be published", () => {
-    const note = {
-      id: "n-a",
-      kind: "note",
-      done: false,
-      target: { session: "s1" },
-      created: "",
-      modified: "",
-    } as const;
-    const kept = "[b](session:classics/raft#terms) [c](paper.pdf#page=3)";
-    const body = `[qq](session:s9#qq) vscode://idsrg.reading-group/session?id=s9&season=other&at=section-qq ${kept}`;
-    const session = sessionOf("## Open sea");
-    for (const known of [undefined, textAround(session, { sessions: [session] })]) {
-      const [shown] = publicNotes([{ ...note, body }], known);
-      expect(shown?.body).not.toContain("qq");
-      expect(shown?.body).toContain(kept);
-    }
-  });
-
-  it("loses the heading in a file without tags, in a field and in a note", () => {
+  it("loses the heading in a file without tags, and in a field", () => {
     const body = "See [[Diary#qq]].";
     expect(withoutPrivateParts(`---\nrecap: ["${body}"]\n---\n${body}`)).not.toContain("qq");
-    const note = {
-      id: "n-a",
-      kind: "note",
-      done: false,
-      target: { session: "s1" },
-      created: "",
-      modified: "",
-    } as const;
-    expect(publicNotes([{ ...note, body }])).toMatchObject([{ body: "See [[Diary]]." }]);
-    const links = "[a](#qq) [b](Diary.md#qq) [c](session:s1#qq) [d](session:s1#open) [e](#^n-a)";
-    expect(
-      publicNotes([{ ...note, body: links }], { isWithheld: (text) => text === "qq", isPublished: () => true }),
-    ).toMatchObject([{ body: "a [b](Diary.md) [c](session:s1) [d](session:s1#open) [e](#^n-a)" }]);
   });
-});
-
-it("an exported note or brief names no private heading of any session, and no heading of a vault", () => {
-  const files = ["## Open sea", "## qq plans #private"].map((body, at) => ({
-    fileName: `${at}.md`,
-    source: `---\nid: s${at}\nnumber: ${at}\n---\n${body}\n`,
-  }));
-  const { season } = readSeason(undefined, "club", files, registry);
-  const session = season.sessions[0]!;
-  const body = "[a](#qq) [qq](Diary.md#qq) [qq plans](session:s1#qq-plans-private) [d](session:s0#open-sea)";
-  const shown = "a [section](Diary.md) [section](session:s1) [d](session:s0#open-sea)";
-  const note = {
-    id: "n-a",
-    kind: "note",
-    done: false,
-    target: { session: "s0" },
-    body,
-    created: "",
-    modified: "",
-  } as const;
-  const brief = { title: "", subtitle: "", lists: [{ title: "", items: [{ context: "", text: body }] }] };
-  expect(publicBrief(brief, session, textAround(session, season)).lists[0]?.items).toMatchObject([{ text: shown }]);
-  expect(publicNotes([note], textAround(session, season))).toMatchObject([{ body: shown }]);
 });
 
 it.each(["#privatenotes", "#private-notes", "#private/hr"])("%s covers a question's minutes", (tag) => {
@@ -145,15 +86,6 @@ it.each(["private:  true", "visibility:  private", 'access: "private"', "visibil
   "the property %j declares a file private, even if it holds a season's settings",
   (field) => expect(isDeclaredPrivate(`---\n${field}\n---\nqq`)).toBe(true),
 );
-
-it("a question or recap that goes to a chat names no private heading", () => {
-  const session = sessionOf("## Open sea\n\n## qq plans #private\n");
-  const text = "[qq plans](session:s1#qq-plans-private)";
-  const open = "[a](session:s1#open-sea)";
-  const question = questionForChat({ text: `${text} ${open}` }, textAround(session, { sessions: [] }));
-  expect(question.text).toBe(`[section](session:s1) ${open}`);
-  expect(minuteLines(`- ${text}`)).toEqual(["[section](session:s1)"]);
-});
 
 it.each(["#private", "public:: false"])("a reading marked %s takes its sections, questions and groups", (tag) => {
   const fields = `readings:

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import type { Note } from "../../../../src/reading/model/note";
 import type { BorrowedGuide, Session } from "../../../../src/reading/model/session";
-import { newPrivateLineTest, withOwnTag } from "../../../../src/reading/publishing/privacy";
+import { newPrivateLineTest, withCoverAsTag } from "../../../../src/reading/publishing/privacy";
 import { publicSource } from "../../../../src/reading/publishing/private-fields";
 import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
 import { sharesMostLines, withholdsMore } from "../../../../src/reading/publishing/private-versions";
@@ -42,8 +42,8 @@ it.each([
 it.each([
   ["qq", "qq\n\n#private"],
   ["", "#private"],
-])("the note %j takes a tag with it out of a private section", (body, tagged) =>
-  expect(withOwnTag(note(body, { coveredBy: "section" }))).toEqual(note(tagged, { coveredBy: "section" })),
+])("the note %j takes a tag with it out of a file that is held back", (body, tagged) =>
+  expect(withCoverAsTag(note(body, { coveredBy: "other mark" }))).toEqual(note(tagged, { coveredBy: "other mark" })),
 );
 
 it.each([

@@ -2,14 +2,17 @@
 import { expect, it } from "vitest";
 import type { Note } from "../../../../src/reading/model/note";
 import type { Session } from "../../../../src/reading/model/session";
-import { noteLinkLabel, withoutCopiedLabels } from "../../../../src/reading/publishing/note-link-labels";
-import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
-import { publicNotes } from "../../../../src/reading/publishing/public-notes";
+import { noteLinkLabel } from "../../../../src/reading/publishing/note-link-labels";
+import { omittedNotes, publicNotes } from "../../../../src/reading/publishing/public-notes";
+import { publicQuestion } from "../../../../src/reading/publishing/public-question";
 import { isAmidWithheldText, withheldIn, withheldTest } from "../../../../src/reading/publishing/withheld-passages";
 import { parse, sessionText } from "../session/session-text";
 
 const written = "Leases *expire* in time.\n\n- Is our [ledger](a.md) losing writes in time? #private\n\nClocks drift.";
-const known = { isWithheld: withheldTest(written, withoutPrivateText(written)), isPublished: () => false };
+const known = {
+  isWithheld: withheldTest(written, "Leases *expire* in time.\n\nClocks drift."),
+  isPublished: (words: string) => words === "clocksdrift",
+};
 
 const blank = { id: "n-1", kind: "note", done: false, target: { session: "s" }, created: "", modified: "" } as const;
 const note = (body: string, fields: Partial<Note> = {}): Note => ({ ...blank, body, ...fields });
@@ -40,29 +43,84 @@ it.each([
   expect(publicNotes([on(exact, prefix, suffix)], known)).toEqual([on(exact)]),
 );
 
-it.each([
-  ["a private note", "x[^2] #private", []],
-  ["a comment", "b %%x[^2]%%", ["b"]],
-])("a footnote that only %s cites is withheld", (_, citing, rest) => {
-  const notes = [note(citing), note("a[^1]\n\n[^1]: c\n\n[^2]: y[^3]\n\n[^3]: z")];
-  expect(publicNotes(notes).map(({ body }) => body)).toEqual([...rest, "a[^1]\n\n[^1]: c"]);
-});
-
-it("a private note's footnote is withheld although only other programs accept its label", () => {
-  const notes = [note("x[^n^2] #private"), note("a\n\n[^n^2]: my own words")];
-  expect(publicNotes(notes).map(({ body }) => body)).toEqual(["a"]);
-});
+const reasonsFor = (...notes: readonly Note[]) => omittedNotes(notes, known).map(({ omission }) => omission);
 
 it.each([
-  ["a private note", "[[p#^n-2|Our ledger loses]]", "[[p#^n-2|note]]"],
-  ["a note on another paper", "[[q#^n-9|Our ledger\nloses]]", "[[q#^n-9|note]]"],
-  ["a private note, in a table", "[[p#^n-2\\|Our ledger loses]]", "[[p#^n-2\\|note]]"],
-  ["a private note, by its place", "[[p#^n-2|note on p. 4]]", "[[p#^n-2|note on p. 4]]"],
-  ["a public note", "[[p#^n-1|this one]]", "[[p#^n-1|this one]]"],
-  ["a paper", "[[p|Raft]]", "[[p|Raft]]"],
-])("a link to %s carries no private words", (_, link, shown) => {
-  const notes = [note(link), note("Our ledger loses #private", { id: "n-2" })];
-  expect(publicNotes(notes).map(({ body }) => body)).toEqual([shown]);
+  ["Fine. %%Ann is leaving%%", "private"],
+  ["Fine. <!-- a --> b -->", "private"],
+  ["Fine.\n\n[//]: # (an aside)", "private"],
+  ["Fine.\n\n<!-- private -->\n\nAnn is leaving.\n\n<!-- /private -->", "private"],
+  ["Join at https://zoom.us/j/123456789?pwd=abc", "doubt"],
+  ["a\n\n[^2]: Cited by a private note", "footnote"],
+  ["a\n\n[^n^2]: Only other programs accept this label", "footnote"],
+])("the note %j stays behind whole: %s", (body, omission) => {
+  expect(publicNotes([note(body)], known)).toEqual([]);
+  expect(reasonsFor(note(body))).toEqual([omission]);
+});
+
+it("a comment in a quotation makes a note private, unless the paper printed it", () => {
+  const cited = (around?: { readonly printed?: string }): Note =>
+    note("", {
+      citation: { reading: "r", page: "1", quotation: "a %%b%%", around: around && { prefix: "", suffix: "", start: 0, ...around } },
+    });
+  expect(publicNotes([on("a %%b%%"), cited(), cited({ printed: "a" }), cited({})])).toEqual([cited({})]);
+});
+
+const doubtfulLinks = [
+  "[[Private/Ann’s review]]",
+  "![[Work/_private/Ann.png|the chart]]",
+  "[a](../members-only/review.md)",
+  "[a](<Private/Ann is leaving.md>)",
+  "[[q#^n-9|Our ledger\nloses]]",
+  "[[q#^n-9\\|Our ledger loses]]",
+  "[[Diary#Ann]]",
+  "[a](#ann)",
+  "[a](Diary.md#ann)",
+  "[a][b]\n\n[b]: Diary.md#ann",
+  '<a href="Diary.md#ann">a</a>',
+  "[a](session:s1#our-ledger-losing)",
+  "vscode://idsrg.reading-group/session?id=s9&season=other&at=section-ann",
+];
+
+it.each(doubtfulLinks)("neither a note nor a question goes out with the link %j", (link) => {
+  expect(reasonsFor(note(`See ${link}`))).toEqual(["link"]);
+  expect(() => publicQuestion({ text: `Why? ${link}` }, known)).toThrow("Remove the link");
+});
+
+it.each([
+  "[[p|Raft]] and [[Private information retrieval]]",
+  "[[p#^n-2|note on p. 4]] and [[p#^n-2]] and [a](#^n-2)",
+  "[[p#^n-1|this very note]]",
+  "[[paper.pdf#page=3]] and [a](paper.pdf#page=3)",
+  "[a](session:s1#clocks-drift) and [b](session:classics/raft#terms)",
+  "https://example.org/private/keys.md#rotation",
+  "A --> B, and a[^1]\n\n[^1]: its own footnote",
+])("the note %j goes out unchanged", (body) => expect(publicNotes([note(body)], known)).toEqual([note(body)]));
+
+it("a note stays behind if its link's label may copy one that does", () => {
+  const notes = [
+    note("[[p#^n-2|Our ledger loses]]"),
+    note("[[p#^n-3|Our ledger loses]]", { id: "n-2" }),
+    note("Our ledger loses #private", { id: "n-3" }),
+    note("Fine", { id: "n-4" }),
+  ];
+  expect(publicNotes(notes)).toEqual([notes[3]]);
+});
+
+it.each([
+  ["Why? %% Ann says so %%", "has a comment"],
+  ["Why `a %% b` and %% c", "has a comment"],
+  ["Why?\n\n- Ann says so #private", "tagged #private"],
+])("the question %j is refused, because it %s", (text, reason) =>
+  expect(() => publicQuestion({ text })).toThrow(reason),
+);
+
+it("a question goes out whole, but without a passage that has a mark", () => {
+  const text = "What does `%%timeit` measure?";
+  expect(["Plain", "Part of a %% comment"].map((passage) => publicQuestion({ text, passage }))).toEqual([
+    { text, passage: "Plain" },
+    { text },
+  ]);
 });
 
 it.each([
@@ -71,7 +129,7 @@ it.each([
   [{ reading: "r", page: "1", quotation: "", heading: "SECRET" }, "note"],
 ])("a link to a note that cites %j is labelled “%s”, which may be published", (citation, label) => {
   const link = `[[Boats#^n-1|${noteLinkLabel({ citation })}]]`;
-  expect([link, withoutCopiedLabels(link)]).toEqual([`[[Boats#^n-1|${label}]]`, link]);
+  expect(publicNotes([note(link, { id: "n-2" })])).toMatchObject([{ body: `[[Boats#^n-1|${label}]]` }]);
 });
 
 it("a note that another session has found to be on text that is gone stays withheld", () => {

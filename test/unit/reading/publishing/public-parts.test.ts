@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Note } from "../../../../src/reading/model/note";
 import { findContactDetails } from "../../../../src/reading/publishing/contact-details";
 import { noteLinkLabel } from "../../../../src/reading/publishing/note-link-labels";
-import { ifUnmarked, isMarkedPrivate } from "../../../../src/reading/publishing/privacy";
+import { isMarkedPrivate } from "../../../../src/reading/publishing/privacy";
 import {
   markdownTextsOf,
   publicProblems,
@@ -118,48 +118,16 @@ describe("a link", () => {
 
 describe("a note", () => {
   it.each([
-    ["section", true],
+    ["file", true],
     ["passage", false],
     ["note above", false],
-    ["text below", false],
+    ["other mark", false],
   ] as const)("that its %s covers counts as marked by the reader: %s", (coveredBy, isMarked) =>
     expect(isMarkedPrivate(note("", { coveredBy }))).toBe(isMarked),
   );
 
-  it("needs no filter unless it has a mark", () =>
-    expect([note("a"), note("%%qq%%")].map(ifUnmarked)).toEqual([note("a"), undefined]));
-
   it("keeps its passage, but not the marked text around it", () =>
     expect(withoutWithheldContext(on("a", "qq #private ", " qq"), nothingKnown)).toEqual(on("a")));
-
-  it("loses the comments in its quotations", () => {
-    const cited = (text: string): Note =>
-      note("", {
-        citation: {
-          reading: "r",
-          page: "1",
-          quotation: text,
-          around: { prefix: "", suffix: "", start: 0, printed: text },
-        },
-      });
-    expect(publicNotes([cited("a %%qq%%"), note("b\n\nb", on("a %%qq%%"))])).toEqual([
-      cited("a"),
-      note("b\n\nb", on("a")),
-    ]);
-  });
-
-  it.each([
-    ["%%qq%%\n\n\n    a\n\nb\n\n%%qq%%", "    a\n\nb"],
-    ["a %%qq%%\nb", "a\nb"],
-  ])("%j keeps its layout, but no blank lines at its ends", (body, shown) =>
-    expect(publicNotes([note(body)])).toEqual([note(shown)]),
-  );
-
-  it("that is all in a comment leaves only its highlight", () => {
-    const citation = { reading: "r", page: "1", quotation: "a" };
-    const notes = [note("%%qq%%"), note("%%qq%%", { citation }), note("")];
-    expect(publicNotes(notes)).toEqual([note("", { citation }), note("")]);
-  });
 
   it("keeps the definitions that it needs", () => {
     const kept = note("a[^long] [b]\n\n[^long]: a\n\n[b]: https://a.example");
@@ -179,7 +147,7 @@ describe("a brief", () => {
     lists: [{ title: "Notes", items }],
   });
 
-  it("omits the items that are tagged, repeat private text or are all in a comment", () => {
+  it("omits and counts the items that are tagged, repeat private text, or have a comment or a private link", () => {
     const kept = [
       { context: "", text: "Leases expire in time." },
       { context: "p. 3", text: "" },
@@ -188,10 +156,13 @@ describe("a brief", () => {
       { context: "", text: "qq #private" },
       { context: "", text: hidden },
       { context: `p. 3 · ${hidden}`, text: "qq" },
-      { context: "", text: "%%qq%%" },
+      { context: "", text: "Fine. %%qq%%" },
+      { context: "“a %%qq%%”", text: "" },
+      { context: "", text: "See [[Private/qq]]." },
       ...kept,
     );
     expect(publicBrief(brief, session).lists).toEqual(briefOf(...kept).lists);
+    expect(publicBrief(brief, session).subtitle).toBe("Leaves out 6 items that may be private");
   });
 
   it("loses its title if that may name a private reading", () => {

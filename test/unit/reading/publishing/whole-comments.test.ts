@@ -13,7 +13,6 @@ import {
 } from "../../../../src/reading/publishing/comments";
 import { makesNotePrivate } from "../../../../src/reading/publishing/privacy";
 import { endsInMarkingComment, findRanges } from "../../../../src/reading/publishing/private-ranges";
-import { publicQuestion } from "../../../../src/reading/publishing/public-question";
 import { lines } from "./public-words";
 
 const marks = [
@@ -50,23 +49,6 @@ it.each(marks)("a heading between %j and %j ends neither a note nor a summary's 
   expect(boundariesIn(split).map(({ line }) => split[line])).toEqual(["## Later"]);
   expect(splitSummary(parseNotesFile(`# Boats\n\n${text}\n`))).toEqual({ first, rest: "## Later" });
 });
-
-it.each([
-  ["%% Why? %%", "all in a comment"],
-  ["Why? #private", "tagged #private"],
-])("the question %j is refused, because it is %s", (text, reason) => {
-  expect(() => publicQuestion({ text })).toThrow(reason);
-});
-
-it("a question goes out without its comment, and without a passage that has one", () => {
-  const passages = ["Plain", "Part of a %% comment"].map((passage) =>
-    publicQuestion({ text: "Why? %% SECRET %%", passage }),
-  );
-  expect(passages).toEqual([{ text: "Why?", passage: "Plain" }, { text: "Why?" }]);
-});
-
-it("a question goes out without its tagged item", () =>
-  expect(publicQuestion({ text: "Why?\n\n- SECRET #private" })).toEqual({ text: "Why?" }));
 
 it.each([
   ["the space before it, if a word touches it", "a %%x%%b", "a b"],

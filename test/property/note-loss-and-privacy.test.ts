@@ -18,7 +18,7 @@ afterAll(() => void vi.useRealTimers());
 
 const runCount = Number(process.env["FUZZ_RUNS"] ?? 13);
 
-const contents = ["plain", "picture", "private", "private picture"] as const;
+const contents = ["plain", "picture", "private", "private picture", "comment"] as const;
 type Content = (typeof contents)[number];
 
 interface Action {
@@ -63,7 +63,7 @@ const notesInConflictCopy = async ({ disk, store, entry, files }: BareStore): Pr
 
 const wordsIn = (text: string): readonly string[] => text.match(/word\d+x/g) ?? [];
 const isPrivate = ({ body, target }: AddedNote): boolean =>
-  body.includes("#private") || target.quote?.exact.includes(secret) === true;
+  /#private|%%/.test(body) || target.quote?.exact.includes(secret) === true;
 
 /** A reader who makes changes, and remembers what they may then expect of the files. */
 class Reader {
@@ -113,9 +113,10 @@ class Reader {
   /** Returns new text. A pasted picture starts in the personal folder, and is named after its word. */
   #type(content: Content, isPersonal: boolean): string {
     const word = `word${++this.#wordCount}x`;
-    if (isPersonal || content.startsWith("private")) this.personal.add(word);
+    if (isPersonal || content.startsWith("private") || content === "comment") this.personal.add(word);
     if (content.endsWith("picture")) this.#world.disk.put(`/reader/pictures/n-${word}.pasted.png`, "PNG");
     const text = content.endsWith("picture") ? `![](../pictures/n-${word}.pasted.png)` : word;
+    if (content === "comment") return `${text} %% aside %%`;
     return content.startsWith("private") ? `${text} #private` : text;
   }
 
@@ -177,7 +178,7 @@ class Reader {
     const body = `${note.body} ${this.#type(isSummary(note) ? "plain" : content, audience === "personal")}`;
     await store.change(entry, files[audience], { kind: "edit", id: note.id, fields: { body }, base: note });
     this.#keep(body);
-    return audience === "group" && body.includes("#private") ? wordsIn(body) : [];
+    return audience === "group" && /#private|%%/.test(body) ? wordsIn(body) : [];
   }
 
   async #withdraw(note: Note): Promise<readonly string[]> {
@@ -268,6 +269,13 @@ const madePrivate: [Action[], Action[]] = [
   [{ ...inGroup, kind: "add", content: "picture" }],
   [{ ...inGroup, kind: "edit", content: "private picture" }],
 ];
+
+it.each([undefined, 1, 3])("a shared note that gains a comment leaves the group whole (failing write: %s)", (failAfter) =>
+  play([
+    { ...inGroup, kind: "add", content: "picture" },
+    { ...inGroup, kind: "edit", content: "comment", failAfter },
+  ]),
+);
 
 it.each([undefined, 1, 3])("notes that are added at once are all kept (failing write: %s)", (failAfter) =>
   play([

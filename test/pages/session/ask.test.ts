@@ -11,7 +11,7 @@ import { findings } from "../findings";
 import { painted, printed, select, shownPage, textIsRead } from "../paper-parts";
 import { openReadIt, openSession, sessionFrom, stating } from "../session-page";
 
-const session = sessionFrom(`---
+const source = `---
 id: own
 number: 1
 title: Locks
@@ -38,7 +38,8 @@ The keeper lends out the only key.
 ## Budget #private
 
 The ferry company pays Zqbudget for every lease that expires.
-`);
+`;
+const session = sessionFrom(source);
 
 const remarks = `## §2.1
 
@@ -223,6 +224,21 @@ test("a failure says why and keeps the question, and consent for a guide does no
   await pane.getByText("Tiny cannot take enough text to answer.").waitFor();
 });
 
+test("a request has the session's remarks, but none of its own prose", async () => {
+  const prose =
+    "Why must a lease expire? Because Zqferry lost its ledger when a lease did not expire, and nobody could take the lock for a week.";
+  const text = source.replace(/## The idea[^]*/, `## Why must a lease expire\n\n${prose}\n`);
+  const { page } = await openSession(sessionFrom(text), { files, viewport, pdf: printed });
+  const model = scriptedModel(["Because."]);
+  world.languageModels = [model];
+  await selectInGuide(page, "Zqferry");
+  await ask(page, "Why must a lease expire?");
+  await press(page, "Allow for this paper");
+  await paneOf(page).getByText("Because.", { exact: true }).waitFor();
+  expect(model.requests).toEqual([expect.stringContaining("its holder may crash")]);
+  expect(model.requests.join()).not.toContain("Zq");
+});
+
 test("private text is not sent, and an answer stays out of the group's folder until it is shared", async () => {
   const { page, editor } = await openSession(session, {
     files,
@@ -240,7 +256,7 @@ test("private text is not sent, and an answer stays out of the group's folder un
     ] as const) {
       await selectInGuide(page, passage);
       await ask(page, question);
-      await pane.getByText("is private, so it is not sent").waitFor();
+      await pane.getByText("is not sent to a model").waitFor();
       await press(page, "Close the answer");
     }
   });

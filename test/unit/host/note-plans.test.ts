@@ -18,7 +18,7 @@ import {
   withDoubtfulNotes,
   writtenCopy,
 } from "../../../src/host/notes/plans/plan-move";
-import { divideNotes, picturesFor, withoutPrivateContext } from "../../../src/host/notes/plans/sharing";
+import { divideNotes, withoutPrivateContext } from "../../../src/host/notes/plans/sharing";
 import { type Note, summaryStep } from "../../../src/reading/model/note";
 import { notesOfBothSides } from "../../../src/reading/notes/git-conflict";
 import { addNotes } from "../../../src/reading/notes/notes";
@@ -84,7 +84,7 @@ describe("whatever the note", () => {
       ...targets["public words"],
       quote: { ...targets["public words"].quote!, prefix: `#private ${secret} ` },
     }),
-    coveredBy: fc.constantFrom(undefined, undefined, "other mark" as const, "file" as const),
+    coveredBy: fc.constantFrom(undefined, undefined, "copy" as const, "file" as const),
   });
   const isPrivate = ({ body, target, coveredBy }: Note): boolean =>
     coveredBy !== undefined || `${body}${target.quote?.exact}`.includes(secret);
@@ -169,12 +169,11 @@ describe("the private text around a passage", () => {
   });
 });
 
-it.each<[Access, readonly string[]]>([
-  ["personal", ["n-a.pasted.png"]],
-  ["formerly personal", ["n-a.pasted.png"]],
-  ["shared", []],
-])("a picture in a comment goes to a %s file as %j", (access, names) => {
-  expect(picturesFor(noteOf(`%% ${pictureIn("personal", "a")} %%`), fileOf(access))).toEqual(names);
+it("a note that is held back is not shared, and takes a tag with it to the personal folder", () => {
+  const note = noteOf("Plain", { coveredBy: "other mark" });
+  expect(() => share(note)).toThrow("stays personal");
+  const { copy } = decideMove({ from: fileOf("shared"), to: personal, note, names: {}, isPrivateInCopy: false });
+  expect(copy.body).toBe("Plain\n\n#private");
 });
 
 it("a change in a personal file needs no picture to be copied", () => {

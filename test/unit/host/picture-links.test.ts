@@ -5,7 +5,6 @@ import {
   picturesIn,
   unusedPictures,
   withoutPicturePaths,
-  withoutPrivatePictures,
   withPictureLinks,
 } from "../../../src/host/notes/plans/picture-links";
 
@@ -54,17 +53,14 @@ describe("for another file", () => {
 
 it.each([
   [{ body: `**Look** ![](${here})`, citation: area }, [name, "n-1.png"]],
-  [{ body: `%% ![](${here}) %%` }, []],
-  [{ citation: { ...area, quotation: "Words %% Mine %%" } }, []],
   [{ done: true }, []],
-])("with the fields %j, a group gets the pictures %j", (fields, names) => {
-  expect(picturesIn(withoutPrivatePictures(fields))).toEqual(names);
+])("with the fields %j, a note shows the pictures %j", (fields, names) => {
+  expect(picturesIn(fields)).toEqual(names);
 });
 
 it.each([
-  [`%% ![](${here}) %%`, false],
-  [`%% Never closed\n\n## Note ^n-2\n\n![](${here})`, true],
-  [`~~~\rCode\r~~~\r\r%% ![](${here}) %%`, false],
+  ["No picture", false],
+  [`![](${here})`, true],
 ])("a file that says %j still needs its picture: %s", (markdown, isUsed) => {
   expect(unusedPictures([name], [markdown])).toEqual(isUsed ? [] : [name]);
 });

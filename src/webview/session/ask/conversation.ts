@@ -22,7 +22,7 @@ interface Question {
 }
 
 export class Conversation extends Exchange {
-  readonly privacyNotice = "This question is private, or is about private text or the session’s own, so it is not sent to a model.";
+  readonly privacyNotice = "This question is not sent to a model, because it is private, or is about private text or the session’s own.";
   readonly reading: string | undefined;
   /** What the latest request drew on. A PDF may have been attached since the pane opened. */
   latestSource: AnswerSource | undefined;

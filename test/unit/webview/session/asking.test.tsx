@@ -12,11 +12,6 @@ import type { Note } from "../../../../src/wire/note";
 import { MemoryStorage, openTab } from "../../drafts/memory-storage";
 import { controlNames, focusedName, openUser, settle } from "../user";
 
-vi.mock("../../../../src/webview/platform/import-with-retry", async () => {
-  const filter = await import("../../../../src/webview/platform/privacy-filter");
-  return { importWithRetry: async () => filter };
-});
-
 let lastId = 0;
 const noteOf = (fields: Partial<Note>): Note => ({
   id: `n-${++lastId}`,
@@ -30,7 +25,7 @@ const noteOf = (fields: Partial<Note>): Note => ({
 });
 const answered = (question: string, text = "It expires."): string => withAnswer(question, { model: "Oracle", text });
 
-function openSession(notes: readonly Note[]) {
+function openSession(notes: readonly Note[], verdict = {}) {
   const copied: string[] = [];
   const clipboard = { writeText: async (text: string) => void copied.push(text) };
   const user = openUser("", { navigator: { platform: "Linux", clipboard } });
@@ -46,7 +41,7 @@ function openSession(notes: readonly Note[]) {
   const consents = new Map<string, string>();
   const models = [{ id: "oracle", name: "Oracle", vendor: "stand-in", maxInputTokens: 100_000 }];
   const handlers: Record<string, (params: { paper: string; id: string; text: string }) => unknown> = {
-    isPrivateQuestion: () => ({ isPrivate: false }),
+    isPrivateQuestion: () => ({ isPrivate: false, ...verdict }),
     languageModels: ({ paper }) => ({ models, allowed: consents.get(paper) }),
     allowModel: ({ paper, id }) => consents.set(paper, id),
     askModel: ({ text }) => ({ reply: sent.push(text) }),
@@ -93,16 +88,16 @@ function openSession(notes: readonly Note[]) {
 
 const allow = "Allow for this paper";
 
-test("a comment in a question, in its quotation or in an earlier answer is not sent", async () => {
-  const note = noteOf({
-    body: withFollowUp(answered("Why? %%Zq one%%", "It expires. %%Zq two%%"), "When? <!-- Zq three -->"),
-    citation: { reading: "island", page: "1", quotation: "a lease %%Zq four%%" },
-  });
-  const page = openSession([note]);
-  await page.open(note);
-  await page.act(allow);
-  expect(page.sent).toEqual([expect.stringMatching(/Why\?[^]*It expires[^]*When\?/)]);
-  expect(page.sent[0]).not.toContain("Zq");
+test.each([
+  ["Why?", "Why?"],
+  ["Explain this", undefined],
+])("the question %j on the session's own text goes without its passage, if at all", async (body, sent) => {
+  const note = noteOf({ body, target: { session: "", quote: { exact: "Zq own", prefix: "", suffix: "", start: 0 } } });
+  const page = openSession([note], { isOnOwnProse: true });
+  const pane = await page.open(note);
+  if (controlNames(pane).includes(allow)) await page.act(allow);
+  expect(page.sent.map((request) => /<question>\n(.*)/.exec(request)?.[1])).toEqual(sent ? [sent] : []);
+  expect(page.sent.join()).not.toContain("Zq");
 });
 
 test.each([
@@ -116,7 +111,7 @@ test.each([
   expect(page.sent.map((request) => request.includes(title))).toEqual([isSent]);
 });
 
-test.each(["%%Zq%%", withFollowUp(answered("Why?"), "%%Zq%%")])("nothing is sent for %j", async (body) => {
+test.each(["Why? %%Zq%%", withFollowUp(answered("Why?", "It expires. <!-- Zq -->"), "When?")])("nothing is sent for %j", async (body) => {
   const note = noteOf({ body });
   expect((await openSession([note]).open(note)).textContent).toContain("is private");
 });

@@ -270,11 +270,13 @@ const madePrivate: [Action[], Action[]] = [
   [{ ...inGroup, kind: "edit", content: "private picture" }],
 ];
 
-it.each([undefined, 1, 3])("a shared note that gains a comment leaves the group whole (failing write: %s)", (failAfter) =>
-  play([
-    { ...inGroup, kind: "add", content: "picture" },
-    { ...inGroup, kind: "edit", content: "comment", failAfter },
-  ]),
+it.each([undefined, 1, 3])(
+  "a shared note that gains a comment leaves the group whole (failing write: %s)",
+  (failAfter) =>
+    play([
+      { ...inGroup, kind: "add", content: "picture" },
+      { ...inGroup, kind: "edit", content: "comment", failAfter },
+    ]),
 );
 
 it.each([undefined, 1, 3])("notes that are added at once are all kept (failing write: %s)", (failAfter) =>

@@ -15,7 +15,10 @@ const guidesOf = ({ borrowed = [] }: Session): string => borrowed.map(({ session
 export function isOnOwnProse({ target, citation }: Pick<Note, "target" | "citation">, session: Session): boolean {
   if (citation) return false;
   const isOnOwnPoint = session.points.some(({ id }) => id === target.point);
-  return isOnOwnPoint || (target.quote !== undefined && withheldTest(ownProseOf(session), guidesOf(session))(target.quote.exact));
+  return (
+    isOnOwnPoint ||
+    (target.quote !== undefined && withheldTest(ownProseOf(session), guidesOf(session))(target.quote.exact))
+  );
 }
 
 /** `tagged` lets no text close its tag. */

@@ -23,7 +23,9 @@ export function selectNotes(all: readonly Note[], known?: KnownText): Record<Not
   const gathered =
     origins.length > 0 ? [`${formatCount(origins.length, "note")} from ${joinList([...new Set(origins)])}`] : [];
   const withheld = omittedNotes(all, known).map(({ omission, notes: { length } }) =>
-    omission === "private" ? formatCount(length, "private note") : `${formatCount(length, "note")} ${omissions[omission]}`,
+    omission === "private"
+      ? formatCount(length, "private note")
+      : `${formatCount(length, "note")} ${omissions[omission]}`,
   );
   const sentence = (verb: string, ...items: readonly string[]): string =>
     items.length > 0 ? `${verb} ${joinList(items)}.` : "";

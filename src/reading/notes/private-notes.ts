@@ -20,7 +20,8 @@ function reachesBeyond(note: NoteBlock, next: Part | undefined): boolean {
   const raw = rawTextOf(note);
   if (!isMarked(raw)) return false;
   const { margin, callout } = splitLead(note.title);
-  const isNested = margin + callout + note.opening.trim() !== "" || (next !== undefined && /^[ \t>]/.test(rawTextOf(next)));
+  const isNested =
+    margin + callout + note.opening.trim() !== "" || (next !== undefined && /^[ \t>]/.test(rawTextOf(next)));
   const runsIntoText = next?.kind === "text" && !endsInBlankLine(raw);
   // A label may be a heading, but it starts no section. Indentation could pass a comment off as code.
   const text = withLineFeeds(raw.replace(/^\s*#+ /, ""));
@@ -53,7 +54,9 @@ export function isHeldBack({ parts }: NotesFile, markdown: string): boolean {
   return (
     (above.trimEnd().endsWith(`\n\n${annotationsHeading}`) ? leavesSummary(above) : isMarked(above)) ||
     closesCommentLate(parts) ||
-    parts.some((part, at) => (part.kind === "note" ? reachesBeyond(part, parts[at + 1]) : at > first && isMarked(part.raw)))
+    parts.some((part, at) =>
+      part.kind === "note" ? reachesBeyond(part, parts[at + 1]) : at > first && isMarked(part.raw),
+    )
   );
 }
 
@@ -61,7 +64,9 @@ export function isHeldBack({ parts }: NotesFile, markdown: string): boolean {
 export function withHeldProperty(markdown: string, eol: string): string {
   const line = `${heldProperty} # A private mark has left this file. Check its notes, then delete this line.${eol}`;
   const { opening = "" } = findFrontMatter(frontMatterIn(markdown)) ?? {};
-  return opening === "" ? `---${eol}${line}---${eol}${eol}${markdown}` : opening + line + markdown.slice(opening.length);
+  return opening === ""
+    ? `---${eol}${line}---${eol}${eol}${markdown}`
+    : opening + line + markdown.slice(opening.length);
 }
 
 interface Covers {
@@ -81,7 +86,9 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
     (part, at) => part.kind === "note" && parts[at + 1]?.kind === "text" && hasPrivateTag(rawTextOf(part)),
   );
   return {
-    notes: new Map(noteBlocks(file).map((note) => [note.id, cover ?? (hasHiddenComment(note) ? "comment" : undefined)])),
+    notes: new Map(
+      noteBlocks(file).map((note) => [note.id, cover ?? (hasHiddenComment(note) ? "comment" : undefined)]),
+    ),
     summary: continuesPrivateNote && cover !== "file" ? "note above" : cover,
   };
 }

@@ -3,7 +3,6 @@ import { findComments, withoutCommentMarks } from "../publishing/comments";
 
 export const withCommentsShown = (markdown: string): string =>
   findComments(markdown).reduceRight(
-    (text, { from, to }) =>
-      text.slice(0, from) + withoutCommentMarks(text.slice(from, to)).trim() + text.slice(to),
+    (text, { from, to }) => text.slice(0, from) + withoutCommentMarks(text.slice(from, to)).trim() + text.slice(to),
     markdown,
   );

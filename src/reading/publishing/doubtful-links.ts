@@ -42,4 +42,6 @@ function isDoubtfulWikiLink({ target, label }: WikiLink, publicIds: ReadonlySet<
 /** `publicIds` are the notes that go out together with the text. */
 export const hasDoubtfulLink = (text: string, known: KnownText, publicIds: ReadonlySet<string> = new Set()): boolean =>
   findWikiLinks(text).some((link) => isDoubtfulWikiLink(link, publicIds)) ||
-  [...text.matchAll(destination)].some(([, quoted, plain, bare]) => isDoubtfulAddress(quoted ?? plain ?? bare ?? "", known));
+  [...text.matchAll(destination)].some(([, quoted, plain, bare]) =>
+    isDoubtfulAddress(quoted ?? plain ?? bare ?? "", known),
+  );

@@ -48,7 +48,13 @@ function omissionsIn(notes: readonly Note[], known: KnownText): ReadonlyMap<Note
     }),
   );
   // One of the others may link to a note that has just been omitted.
-  const rest = omitted.size > 0 ? omissionsIn(notes.filter((note) => !omitted.has(note)), known) : [];
+  const rest =
+    omitted.size > 0
+      ? omissionsIn(
+          notes.filter((note) => !omitted.has(note)),
+          known,
+        )
+      : [];
   return new Map([...omitted, ...rest]);
 }
 
@@ -69,7 +75,9 @@ export function publicNotes(notes: readonly Note[], known = nothingKnown): reado
   const omitted = omissionsIn(notes, known);
   return notes
     .filter((note) => !omitted.has(note))
-    .map(({ underHeading: _, ...note }) => withoutGoneSection(withoutWithheldContext(note, known), known) as Public<Note>);
+    .map(
+      ({ underHeading: _, ...note }) => withoutGoneSection(withoutWithheldContext(note, known), known) as Public<Note>,
+    );
 }
 
 /** For a reader who has expressly chosen to export their private notes too. These stay private wherever they go. */

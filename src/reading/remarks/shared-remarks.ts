@@ -1,12 +1,14 @@
-// Chooses what a group gets of a reader's commentary. A remark goes whole or not at all.
+// Chooses what a group gets of a reader's commentary. A remark goes whole or not at all, and so does the brief.
 import { withLineFeeds } from "../lossless";
 import { findFrontMatter } from "../markdown/front-matter";
-import { findDoubts, type LineDoubt } from "../publishing/gate";
+import type { LineDoubt } from "../model/doubt";
+import { findDoubts } from "../publishing/gate";
 import { withoutPrivateTags } from "../publishing/privacy";
 import { isPrivateFile } from "../publishing/private-files";
 import { opensRange, tagsHeading } from "../publishing/wide-marks";
 import { parseMarkdown } from "../render/markdown";
 import { lineOf } from "../scenes/find-scenes";
+import { briefHeading } from "./remark";
 import { remarksSections } from "./remark-blocks";
 
 interface SharedRemarks {
@@ -26,13 +28,14 @@ export function sharedRemarks(commentary: string): SharedRemarks {
   const context = { groups: [], registry: { lab: () => undefined, ids: [] }, home: () => undefined };
   const sections = remarksSections(parseMarkdown(withoutPrivateTags(lines.join("\n")), context).tokens);
   const remarks = sections.flatMap((section, at) => {
-    const starts = section.remarks.map(({ cue }) => lineOf(cue));
+    const cues = section.remarks.map(({ cue }) => lineOf(cue));
+    const starts = section.title === briefHeading && cues.length === 0 ? [section.line] : cues;
     return starts.map((start, index) => ({ start, end: starts[index + 1] ?? sections[at + 1]?.line ?? lines.length }));
   });
   const omitted = remarks.filter(({ start, end }) => {
-    const text = lines.slice(start, end).join("\n");
-    // A mark on a remark's very last line may be meant for the heading directly below it.
-    const isConfined = !opensRange(text) && !tagsHeading(lines.slice(start, end + 1).join("\n"));
+    // The first line is a cue or the brief's own heading. A mark on the last may be meant for the heading below it.
+    const isConfined =
+      !opensRange(lines.slice(start, end).join("\n")) && !tagsHeading(lines.slice(start + 1, end + 1).join("\n"));
     return isConfined && doubts.some(({ line }) => start <= line && line < end);
   });
   const isOmitted = (line: number): boolean => omitted.some(({ start, end }) => start <= line && line < end);

@@ -17,7 +17,14 @@ export function relatedOnSite(
   const library = sessions
     .filter((guide) => guide !== own && names.has(guide.name))
     .map((guide) => ({ name: guide.name, text: guide.page.text, read: () => guide }));
-  const sources: RelatedSources = { own, isOwnAGuide: guided.some(({ session }) => session === own?.name), loans, library, ideas, more };
+  const sources: RelatedSources = {
+    own,
+    isOwnAGuide: guided.some(({ session }) => session === own?.name),
+    loans,
+    library,
+    ideas,
+    more,
+  };
   const finders = new Map<string | undefined, ReturnType<typeof relatedFinder>>();
   return (request) => getOrInsert(finders, request.reading, () => relatedFinder(sources, request.reading))(request);
 }

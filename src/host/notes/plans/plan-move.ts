@@ -57,9 +57,7 @@ export function decideMove({ from, to, note, names, isPrivateInCopy }: MoveReque
   const copy = withPublicContext(relinked({ ...renamed, body: first }, from, to), session);
   // Only the context that the copy has lost may show that its words are on private text.
   if (isPrivateInCopy || privacyOf(note) || isOnPrivatePassage(renamed, session) || mustStayPersonal(copy, session))
-    throw new NoteNotSavedError(
-      "This note stays personal, because it is private, is held back or is on private text.",
-    );
+    throw new NoteNotSavedError("This note stays personal, because it is private, is held back or is on private text.");
   return { from, to, note, copy, rest };
 }
 

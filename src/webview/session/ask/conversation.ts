@@ -22,7 +22,8 @@ interface Question {
 }
 
 export class Conversation extends Exchange {
-  readonly privacyNotice = "This question is not sent to a model, because it is private, or is about private text or the session’s own.";
+  readonly privacyNotice =
+    "This question is not sent to a model, because it is private, or is about private text or the session’s own.";
   readonly reading: string | undefined;
   /** What the latest request drew on. A PDF may have been attached since the pane opened. */
   latestSource: AnswerSource | undefined;
@@ -67,7 +68,11 @@ export class Conversation extends Exchange {
     const related = commentary.length > 0 || draft ? ", with the closest parts of the commentary" : "";
     return {
       consentKey: question.source.consentKey,
-      contents: { title, hasPaper: paper !== undefined, extras: `, your question${passage && " and its passage"}${related}` },
+      contents: {
+        title,
+        hasPaper: paper !== undefined,
+        extras: `, your question${passage && " and its passage"}${related}`,
+      },
       send: (model, signal) => this.#send(model, question, signal),
       forChat: () => {
         const request = answerRequest(question.parts);

@@ -194,6 +194,27 @@ describe("a shared commentary", () => {
     expect([...problems, ...remarksProblems(parsed.season, own, knownLabs)]).toEqual([]);
   });
 
+  it("lacks the whole of a remark that has a comment, and has the others unchanged", () => {
+    const file = fileOf(ferryReply);
+    const without = withoutRemark(file, shown(file).remarks[1]!.id, knownLabs);
+    expect(guideOf(file.replace("cannot add to it.", "cannot %%Ann%% add to it.")).remarks).toEqual(
+      guideOf(without).remarks,
+    );
+  });
+
+  it.each([
+    ["an open comment", "cannot add to it.", "cannot add to it. %%"],
+    ["a range", "cannot add to it.", "cannot add to it.\n\n<!-- BEGIN PRIVATE -->"],
+    ["a tagged heading", /^## (?!The paper in brief).*/m, "$& #private"],
+  ])("stops at %s, and names its line", (_, words, marked) => {
+    const file = fileOf(ferryReply).replace(words, marked);
+    const { stop, remarks } = guideOf(file);
+    expect([file.split("\n")[stop?.line ?? 0], remarks.text.trim()]).toEqual([
+      expect.stringMatching(/%%|private/i),
+      "",
+    ]);
+  });
+
   it("shows the paper in brief on its page, even when it is no longer labelled as drafted", () => {
     const { guide, remarks } = guideOf(fileOf(ferryReply));
     const files = [

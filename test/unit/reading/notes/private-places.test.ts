@@ -19,7 +19,10 @@ const { session } = parse(sessionText());
 const published = (markdown: string): readonly number[] =>
   publicNotes(readNotes(markdown, "", session).notes).map(({ id }) => Number(id.at(-1)));
 
-const withEitherEnding = (text: string): readonly string[] => [markdownOf(text), markdownOf(text).replaceAll("\n", "\r\n")];
+const withEitherEnding = (text: string): readonly string[] => [
+  markdownOf(text),
+  markdownOf(text).replaceAll("\n", "\r\n"),
+];
 
 it.each([
   ["a tagged heading", "@1|a|## x #private|@2|b|## y|@3|c"],

@@ -25,7 +25,10 @@ const guides = shippedSeasons.flatMap(({ season }) =>
 );
 const own = guides.find(({ name }) => name === "summer-2021/s4");
 const library = guides.filter((guide) => guide !== own);
-const onSpanner = relatedFinder({ own: own?.read(), isOwnAGuide: true, loans: [], library, ideas, more: {} }, "corbett-spanner");
+const onSpanner = relatedFinder(
+  { own: own?.read(), isOwnAGuide: true, loans: [], library, ideas, more: {} },
+  "corbett-spanner",
+);
 const titles = (question: string, selection = "", section = "3"): readonly string[] =>
   onSpanner({ question, selection, section }).items.map(({ title }) => title);
 
@@ -97,7 +100,10 @@ it("leaves out an invitation to handle the picture", () => {
 });
 
 it("shows a reader the session's own prose, but offers a model only its remarks", () => {
-  const find = relatedFinder({ own: own?.read(), isOwnAGuide: false, loans: [], library: [], ideas: [], more: {} }, undefined);
+  const find = relatedFinder(
+    { own: own?.read(), isOwnAGuide: false, loans: [], library: [], ideas: [], more: {} },
+    undefined,
+  );
   const { items, context } = find({ question: "", selection: "safe time", section: "4.1.3" });
   expect(items[0]?.kind).toBe("passage");
   expect(new Set(context.map(({ kind }) => kind))).toEqual(new Set(["remark"]));

@@ -61,7 +61,12 @@ it.each([
 it("a comment in a quotation makes a note private, unless the paper printed it", () => {
   const cited = (around?: { readonly printed?: string }): Note =>
     note("", {
-      citation: { reading: "r", page: "1", quotation: "a %%b%%", around: around && { prefix: "", suffix: "", start: 0, ...around } },
+      citation: {
+        reading: "r",
+        page: "1",
+        quotation: "a %%b%%",
+        around: around && { prefix: "", suffix: "", start: 0, ...around },
+      },
     });
   expect(publicNotes([on("a %%b%%"), cited(), cited({ printed: "a" }), cited({})])).toEqual([cited({})]);
 });

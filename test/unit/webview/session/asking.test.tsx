@@ -111,10 +111,13 @@ test.each([
   expect(page.sent.map((request) => request.includes(title))).toEqual([isSent]);
 });
 
-test.each(["Why? %%Zq%%", withFollowUp(answered("Why?", "It expires. <!-- Zq -->"), "When?")])("nothing is sent for %j", async (body) => {
-  const note = noteOf({ body });
-  expect((await openSession([note]).open(note)).textContent).toContain("is private");
-});
+test.each(["Why? %%Zq%%", withFollowUp(answered("Why?", "It expires. <!-- Zq -->"), "When?")])(
+  "nothing is sent for %j",
+  async (body) => {
+    const note = noteOf({ body });
+    expect((await openSession([note]).open(note)).textContent).toContain("is private");
+  },
+);
 
 test.each([
   [allow, []],

@@ -28,6 +28,7 @@ export const boundaryFiles: readonly string[] = [
   "reading/session/parse-session.ts",
   "site/pages/session-data.ts",
   "site/published-note-files.ts",
+  "site/publishing.ts",
   "webview/notes/page-drafts.ts",
   "webview/pages/session/main.tsx",
   "webview/pages/session/saved-state.ts",

@@ -15,7 +15,8 @@ export { renderPage, renderPageParts } from "./page/page";
 export { borrowGuides } from "./path/borrow-guides";
 export { outlineOf, outlineSteps } from "./path/outline";
 export { withoutWithdrawnMinutes } from "./minutes/withdrawn-minutes";
-export { withoutPrivateFields } from "./publishing/private-fields";
+export { doubtsInYaml } from "./publishing/gate";
+export { withMovedText } from "./season/moved-text";
 export { forAudience } from "./publishing/public-minutes";
 export {
   commentaryAsGuide,
@@ -30,6 +31,5 @@ export { editField, quoted, setField } from "./session/edit-front-matter";
 export { parseSession } from "./session/parse-session";
 export { Problems } from "./model/problem";
 export { findSeasonCopies, isMorePrivate, mergeSeasonCopy } from "./season/season-copies";
-export { damagedDetails, parseDetails, showingDetails, withStoredCalls } from "./season/members-only";
 export { duplicateIdProblems, readSeason } from "./season/read-season";
 export { sessionIdLookup } from "./session/season-ids";

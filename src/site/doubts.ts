@@ -1,267 +1,223 @@
-// Finds the text whose author may or may not have meant it to be private. A doubt stops publishing until the source
-// answers it, with the tag or with the mark "<!-- public -->".
+// A doubt stops publishing until its file answers it. Each answer changes exactly the text that it shows.
+import { createHash } from "node:crypto";
+import { existsSync, renameSync } from "node:fs";
+import { basename, dirname, join, relative, sep } from "node:path";
 import { parseDocument } from "yaml";
-import { addToGroup } from "../base/maps";
-import { lettersAndDigits } from "../base/text";
-import { allBlocks, linesOfBlock, readIntendedBlocks } from "../reading/markdown/block-model";
+import { keepingLineEndings, withLineFeeds } from "../reading/lossless";
 import { findFrontMatter } from "../reading/markdown/front-matter";
-import { type Inline, linesWithoutCode, readInlines } from "../reading/markdown/inline-model";
-import { findComments, withoutComments } from "../reading/publishing/comments";
-import { findContactDetails } from "../reading/publishing/contact-details";
-import {
-  hasEscapedMark,
-  hasPassword,
-  hasShownComment,
-  looksLikeMinutes,
-  looksPrivate,
-  saysMinutes,
-  saysPrivate,
-} from "../reading/publishing/looks-private";
-import { hasPrivateTag } from "../reading/publishing/privacy";
-import { doubtfulTagLine } from "../reading/publishing/private-files";
-import { findRanges, hasRangeMark, rangeComments, withoutRangeMarks } from "../reading/publishing/private-ranges";
-import { publicPart } from "../reading/publishing/calls";
+import { allBlocks, readIntendedBlocks } from "../reading/markdown/block-model";
+import type { DoubtKind } from "../reading/model/doubt";
+import { ignoreFile, movedTextFileOf } from "../reading/publishing/audience";
+import { doubtReasons, findDoubts, type GateRules, publicComment } from "../reading/publishing/gate";
+import { splitLocation } from "../reading/publishing/location";
+import { withoutPrivateTags } from "../reading/publishing/privacy";
+import { textsAfterMove, withoutLines } from "../reading/season/moved-text";
+import { fieldsOf } from "../reading/season/members-only";
+import { editField, quoted, setField, type TextEdit } from "../reading/session/edit-front-matter";
+import { type Extent, extentOf, withBareHeading } from "./extent";
+import { readTextSync } from "./files";
+import { createFolder, editFiles, explainingFailure } from "./write-files";
 
-/** Replaces a 0-based line, if it still reads `before`. */
-export interface LineEdit {
-  readonly line: number;
-  readonly before: string;
-  readonly after: string;
+interface Answer {
+  /** The text that the answer affects, for the organiser alone. */
+  readonly text: string;
+  /** Where that text is, if it may be more than the doubtful line. */
+  readonly lines?: Extent;
+  /** Throws if the file has changed since it was read. */
+  readonly write: () => void;
 }
 
 export interface Doubt {
   readonly path: string;
   /** From 0. */
-  readonly lines: readonly number[];
+  readonly line: number;
   /** Never quotes the text, because it may end up in a public build log. */
   readonly reason: string;
-  /** The edits that write each answer into the file. There are none if the text has to be reworded instead. */
-  readonly answers: Readonly<Record<"private" | "public", readonly LineEdit[]>>;
-}
-
-const publicComment = "<!-- public -->";
-const publicMark = /<!-- *public *-->|\s# public\s*$/;
-
-export const withoutPublicMarks = (text: string): string => text.replace(/ ?<!-- *public *-->/g, "");
-
-function describeDoubt({ path, lines: [first = 0, ...others], reason }: Doubt): string {
-  const also = others.length === 0 ? "" : ` (also on line ${others.map((line) => line + 1).join(", ")})`;
-  return `${path}:${first + 1}: ${reason}${also}`;
+  /** Whether earlier releases withheld such text by themselves, so that Move Private Text takes care of it. */
+  readonly isMovable?: boolean;
+  /** An answer is absent if the text has to be reworded instead. */
+  readonly answers: () => { readonly private?: Answer | undefined; readonly public?: Answer | undefined };
 }
 
 export class DoubtError extends Error {
   readonly doubts: readonly Doubt[];
 
   constructor(doubts: readonly Doubt[]) {
-    const advice = `Nothing was written. To withhold a line, add #private to it. To publish it, end it with ${publicComment}, or in the front matter with “# public”.`;
-    super([...doubts.map(describeDoubt), advice].join("\n"));
+    const advice = [
+      "Nothing was written, because a file is published whole or not at all.",
+      doubts.some(({ isMovable }) => isMovable)
+        ? "To move tagged text, comments, calls and minutes to the members-only folder, run this command with --move-private."
+        : "Move private text to the season's members-only folder, or delete it.",
+      `If a line only looks private, end it with ${publicComment}, or in the front matter with “# public”.`,
+    ];
+    super([...doubts.map(({ path, line, reason }) => `${path}:${line + 1}: ${reason}`), ...advice].join("\n"));
     this.doubts = doubts;
   }
 }
 
-/** Both texts have the same lines, which end in "\n". */
-export interface ReviewedText {
-  readonly path: string;
-  readonly written: string;
-  /** Has spaces in place of whatever is withheld. */
-  readonly shown: string;
+/** One of a season's Markdown files, as it is stored. */
+export interface StoredFile {
+  readonly folder: string;
+  readonly fileName: string;
+  readonly source: string;
 }
 
-export interface DoubtContext {
-  readonly withholdsMinutes: boolean;
-  readonly withholdsCalls: boolean;
-  /** The contact details that the group publishes on purpose. Undefined for an internal site, which may show any. */
-  readonly contacts: readonly string[] | undefined;
-  /** The letters of the lines that are tagged in some file. */
-  readonly taggedLines: ReadonlySet<string>;
-  readonly leadsToPrivate: (link: Inline) => boolean;
-}
-
-const reasons = {
-  escaped: "A mark for private text is escaped here, so it hides nothing.",
-  comment: "A comment hides nothing in this place.",
-  private: "This looks private.",
-  password: "This looks like a password.",
-  repeated: "The same line is tagged #private elsewhere.",
-  link: "This links to something private.",
-  title: "This title ends the private text above it, but may be part of that text.",
-  minutes: "This looks like minutes, which this website withholds.",
-  contact: "This has an email address, a telephone number or an internal link.",
-} as const;
-
-/** One answer settles all of a file's lines with one of these reasons. */
-const sharedReasons: readonly string[] = [reasons.escaped, reasons.minutes, reasons.contact];
-
-/** Returns why a line of prose is doubtful, whatever surrounds it. */
-export function reasonToDoubt(line: string, context: Omit<DoubtContext, "leadsToPrivate">): string | undefined {
-  const { withholdsMinutes, withholdsCalls, contacts, taggedLines } = context;
-  if (hasEscapedMark(line)) return reasons.escaped;
-  if (hasShownComment(line)) return reasons.comment;
-  if (looksPrivate(line)) return reasons.private;
-  if (taggedLines.has(lettersAndDigits(line))) return reasons.repeated;
-  if (withholdsMinutes && looksLikeMinutes(line)) return reasons.minutes;
-  if (withholdsCalls && hasPassword(line)) return reasons.password;
-  return contacts && findContactDetails(line).some((each) => !contacts.includes(each)) ? reasons.contact : undefined;
-}
-
-/** A shorter line may recur by chance. */
-const lineLettersMin = 12;
-
-export const taggedLinesIn = (texts: readonly string[]): ReadonlySet<string> =>
-  new Set(
-    texts
-      .flatMap((text) => text.match(/^.*(?<!\S)#private(?![\w/-]).*$/gim) ?? [])
-      .map((line) => lettersAndDigits(line.replace(/#private/gi, "")))
-      .filter(({ length }) => length >= lineLettersMin),
+/** Writes new texts by their paths within `folder`. `file` must still be as it was read. */
+export function writeTexts({ folder, fileName, source }: StoredFile, texts: ReadonlyMap<string, string>): void {
+  editFiles(
+    [...texts].flatMap(([name, after]) => {
+      const before = name === fileName ? source : readTextSync(join(folder, name));
+      return before === after ? [] : { path: join(folder, name), before, after };
+    }),
   );
+}
 
-const lineAt = (text: string, offset: number): number => text.slice(0, offset).split("\n").length - 1;
+const editing = (file: StoredFile, text: string, edit: TextEdit): Answer => ({
+  text,
+  write: () => writeTexts(file, new Map([[file.fileName, keepingLineEndings(file.source, edit)]])),
+});
 
-export function findDoubts(text: ReviewedText, context: DoubtContext): readonly Doubt[] {
-  const lines = text.written.split("\n");
-  const edit = (line: number, change: (before: string) => string): LineEdit => {
-    const before = lines[line] ?? "";
-    return { line, before, after: change(before) };
+function makePrivate(file: StoredFile, line: number): Answer {
+  const source = withLineFeeds(file.source);
+  const extent = withBareHeading(source, extentOf(source, line));
+  const write = (): void => {
+    const moved = readTextSync(join(file.folder, movedTextFileOf(file.fileName))) ?? "";
+    writeTexts(file, textsAfterMove(file.fileName, { text: file.source, moved }, withoutLines(source, extent)));
   };
-  const file = { ...text, lines, edit };
-  const unpaired = unpairedMarks(file);
-  // Until its marks are paired, nobody knows which of a file's text is public.
-  return unpaired.length > 0 ? unpaired : [...doubtsAboutFile(file, context), ...doubtsAboutLines(file, context)];
-}
-
-interface DoubtedFile extends ReviewedText {
-  readonly lines: readonly string[];
-  readonly edit: (line: number, change: (before: string) => string) => LineEdit;
-}
-
-function unpairedMarks({ path, written, lines, edit }: DoubtedFile): readonly Doubt[] {
-  const { bodyOffset = 0, bodyLine = 0 } = findFrontMatter(written) ?? {};
-  const body = written.slice(bodyOffset);
-  const doubt = (
-    line: number,
-    reason: string,
-    closing: string | undefined,
-    remove: (text: string) => string,
-  ): Doubt => ({
-    path,
-    lines: [line],
-    reason,
-    answers: {
-      private: closing === undefined ? [] : [edit(lines.length - 1, (last) => `${last}\n\n${closing}\n`)],
-      public: [edit(line, remove)],
-    },
-  });
-  const { strayEnds = [], openStart } = hasRangeMark(body) ? findRanges(linesWithoutCode(body)) : {};
-  const stray = "This ends a private range, but none has started. Write “<!-- private -->” where it starts.";
-  if (strayEnds.length > 0) return strayEnds.map((at) => doubt(bodyLine + at, stray, undefined, withoutRangeMarks));
-  const endless = "This private range is never closed, so it would hide the rest of the file.";
-  if (openStart !== undefined) {
-    const closing = /#private/i.test(lines[bodyLine + openStart] ?? "") ? "#private/end" : rangeComments.closing;
-    return [doubt(bodyLine + openStart, `${endless} End it with “${closing}”.`, closing, withoutRangeMarks)];
-  }
-  const open = findComments(body).find(({ isClosed }) => !isClosed);
-  if (!open || /\.(?!md$)\w+$/i.test(path)) return [];
-  const column = open.from - body.lastIndexOf("\n", open.from) - 1;
-  const reason = `“${open.opening}” starts a comment that is never closed, so it would hide the rest of the file. Close it, or put a backslash before it.`;
-  const escaped = (line: string): string =>
-    `${line.slice(0, column)}\\${line.slice(column)}${open.opening === "%%" ? "" : ` ${publicComment}`}`;
-  return [doubt(bodyLine + lineAt(body, open.from), reason, open.opening === "%%" ? "%%" : "-->", escaped)];
-}
-
-/** A session or a season is named after what the group reads, which may well be called “Recap” or “Private”. */
-const isPage = (path: string, text: string): boolean =>
-  !/[/\\](?:season|(?:questions|remarks)[/\\][^/\\]+)\.md$/i.test(path) &&
-  !/^(?:number|readings):/m.test(findFrontMatter(text)?.yaml ?? "");
-
-/** The mark answers these on a line of its own. */
-function doubtsAboutFile({ path, written, lines, edit }: DoubtedFile, context: DoubtContext): readonly Doubt[] {
-  if (lines.includes(publicComment) || !/(?<![/\\]season)\.md$/i.test(path)) return [];
-  const name = path.replace(/^.*[/\\]|\.md$/gi, "").replaceAll(/[_-]/g, " ");
-  const hasDoubtfulName =
-    isPage(path, written) && (saysPrivate(name) || (context.withholdsMinutes && saysMinutes(name)));
-  const line = hasDoubtfulName ? 0 : doubtfulTagLine(written);
-  if (line === undefined) return [];
-  const cause = hasDoubtfulName
-    ? "This file's name suggests that it is private."
-    : "This tag covers only the text between the headings around it, but may be meant for the whole file.";
-  const reason = `${cause} Add “private: true” to the front matter, or ${publicComment} on a line of its own.`;
-  const answers = {
-    private: [edit(0, (first) => (first === "---" ? "---\nprivate: true" : `---\nprivate: true\n---\n${first}`))],
-    public: [edit(lines.length - 1, (last) => `${last}\n\n${publicComment}\n`)],
-  };
-  return [{ path, lines: [line], reason, answers }];
-}
-
-function doubtsAboutLines(file: DoubtedFile, context: DoubtContext): readonly Doubt[] {
-  const { path, written, shown, lines, edit } = file;
-  const { bodyOffset = 0, bodyLine = 0 } = findFrontMatter(shown) ?? {};
-  const body = shown.slice(bodyOffset);
-  const blocks = readIntendedBlocks(body);
-  const shownLines = shown.split("\n");
-  const prose = [
-    ...shownLines.slice(0, bodyLine).map((line) => withoutComments(line.replace(/^where:.*/, publicPart))),
-    ...linesWithoutCode(body, blocks),
-  ];
-  // These fences hold prose. Only an imported page can take a comment.
-  const fences = allBlocks(blocks).flatMap((block) =>
-    block.kind === "fence" && /^(?:page|lab|figure|ad-)/.test(block.info) ? block : [],
-  );
-  for (const line of fences.flatMap(linesOfBlock)) prose[bodyLine + line] = shownLines[bodyLine + line] ?? "";
-  const unmarkable = fences.filter(({ info }) => info !== "page").flatMap(linesOfBlock);
-  const links = readInlines(shown).filter(context.leadsToPrivate);
-  const titles = blocks.filter((block) => block.kind === "heading" && block.level === 1);
-  const placed = new Map<number, string>([
-    ...titles.flatMap(({ start }) =>
-      followsPrivateSection(file, bodyLine + start) ? [[bodyLine + start, reasons.title] as const] : [],
-    ),
-    ...allBlocks(blocks)
-      .flatMap((block) => (block.kind === "formula" ? linesOfBlock(block) : []))
-      .flatMap((at) =>
-        /(?<!\\)%\s*\w/.test(prose[bodyLine + at] ?? "") ? [[bodyLine + at, reasons.comment] as const] : [],
-      ),
-    ...links.map(({ from }) => [lineAt(shown, from), reasons.link] as const),
-  ]);
-  const groups = new Map<string, { readonly at: number; readonly reason: string }[]>();
-  for (const [at, line] of prose.entries()) {
-    const isSettled = line.trim() === "" || publicMark.test(lines[at] ?? "") || /^:{3,}\s*point\b/.test(line);
-    const mayBeMinutes = at >= bodyLine || (line.startsWith("title:") && isPage(path, written));
-    const withholdsMinutes = context.withholdsMinutes && mayBeMinutes;
-    const reason = isSettled ? undefined : (placed.get(at) ?? reasonToDoubt(line, { ...context, withholdsMinutes }));
-    if (reason !== undefined) addToGroup(groups, sharedReasons.includes(reason) ? reason : String(at), { at, reason });
-  }
-  const publicEdit = (at: number): LineEdit =>
-    edit(at, (line) =>
-      at < bodyLine && takesYamlComment(written, at)
-        ? `${line} # public`
-        : // The mark would close a comment that is still open at the end of the line.
-          line.replace(/ ?<!--(?!.*-->)(?<!\\<!--).*$|$/, (rest) => ` ${publicComment}${rest}`),
-    );
-  return [...groups.values()].map((group) => {
-    const reason = group[0]?.reason ?? "";
-    const own = group.map(({ at }) => at);
-    const withheld = (line: string): string =>
-      reason === reasons.escaped
-        ? line.replace(/\\(?=[<!>%/-])/g, "")
-        : line.replace(/(?:\s*\|)?\s*$/, (end) => ` #private${end}`);
-    const canBePublic = own.every((at) => !unmarkable.includes(at - bodyLine));
-    const answers = { private: own.map((at) => edit(at, withheld)), public: canBePublic ? own.map(publicEdit) : [] };
-    return { path, lines: own, reason, answers };
-  });
-}
-
-/** A document that is pasted into a private section brings its own title, which ends that section. */
-function followsPrivateSection({ lines, shown }: DoubtedFile, title: number): boolean {
-  const lastShown = shown.split("\n").findLastIndex((line, at) => at < title && line.trim() !== "");
-  const above = withoutComments(lines.slice(lastShown + 1, title).join("\n"));
-  return (hasPrivateTag(above) || /^#+ /m.test(above)) && !/^# /m.test(above) && !hasRangeMark(above);
+  return { text: source.split("\n").slice(extent.start, extent.end).join("\n").trimEnd(), lines: extent, write };
 }
 
 /** Within a value that takes several lines, a YAML comment would be text. */
 function takesYamlComment(source: string, at: number): boolean {
-  const fieldsOf = (text: string): string => {
+  const dataOf = (text: string): string => {
     const document = parseDocument(findFrontMatter(text)?.yaml ?? "", { schema: "failsafe" });
     return document.errors.length > 0 ? text : JSON.stringify(document);
   };
   const lines = source.split("\n");
-  return fieldsOf(lines.with(at, `${lines[at]} # public`).join("\n")) === fieldsOf(source);
+  return dataOf(lines.with(at, `${lines[at]} # public`).join("\n")) === dataOf(source);
+}
+
+/** A tag is answered by removing it, and a listing as a whole. A comment has no answer, since it is never shown. */
+function declarePublic(file: StoredFile, line: number, kind: DoubtKind | undefined): Answer | undefined {
+  const source = withLineFeeds(file.source);
+  const lines = source.split("\n");
+  const text = lines[line] ?? "";
+  const { bodyLine = 0 } = findFrontMatter(source) ?? {};
+  const listing = allBlocks(readIntendedBlocks(source)).find(
+    (block) => block.kind === "fence" && block.info !== "page" && block.start <= line && line < block.end,
+  );
+  const replacing = (after: string): Answer => editing(file, text, () => lines.with(line, after).join("\n"));
+  if (kind === "comment")
+    return !listing && source.split("%%").length === 2 && text.includes("%%")
+      ? replacing(text.replace("%%", "\\%%"))
+      : undefined;
+  if (listing) {
+    const indent = /^[\s>]*/.exec(lines[listing.start] ?? "")?.[0] ?? "";
+    const answered = lines.toSpliced(listing.start, 0, indent + publicComment).join("\n");
+    return editing(file, lines.slice(listing.start, listing.end).join("\n"), () => answered);
+  }
+  if (kind === "tag") return replacing(withoutPrivateTags(text).trimEnd());
+  if (line < bodyLine && takesYamlComment(source, line)) return replacing(`${text} # public`);
+  return replacing(text.replace(/(?:\s*\|)?\s*$/, (end) => ` ${publicComment}${end}`));
+}
+
+const movableKinds: readonly (DoubtKind | undefined)[] = ["tag", "comment", "call", "minutes"];
+
+export const lineDoubt = (file: StoredFile, line: number, reason: string, kind?: DoubtKind): Doubt => ({
+  path: join(file.folder, file.fileName),
+  line,
+  reason,
+  isMovable: movableKinds.includes(kind),
+  answers: () => ({ private: makePrivate(file, line), public: declarePublic(file, line, kind) }),
+});
+
+/** `shown` has the lines of the file, but may have blanks for imported lines that are not published. */
+export const fileDoubts = (file: StoredFile, rules: GateRules, shown = file.source): readonly Doubt[] =>
+  findDoubts(shown, rules).map(({ line, kind }) => lineDoubt(file, line, doubtReasons[kind], kind));
+
+/** Moves a call from the room's field to its own. */
+export const withCallApart: TextEdit = (source) => {
+  const { where, call } = fieldsOf(source);
+  const parts = splitLocation(typeof where === "string" ? where : "");
+  if (parts.call === undefined || /^where:.*\s# public\s*$/m.test(source)) return source;
+  const calls = [call, parts.call].filter((each) => typeof each === "string").join(", ");
+  return setField("call", quoted(calls))(setField("where", quoted(parts.where ?? ""))(source));
+};
+
+export function roomDoubts(file: StoredFile): readonly Doubt[] {
+  const lines = withLineFeeds(file.source).split("\n");
+  const line = lines.findIndex((each) => /^["']?where\b/.test(each));
+  if (line < 0 || withCallApart(file.source) === file.source) return [];
+  const doubt = lineDoubt(
+    file,
+    line,
+    "The room has a link or a number, which may be a call's. A call belongs in “call”.",
+    "call",
+  );
+  return [
+    { ...doubt, answers: () => ({ ...doubt.answers(), private: editing(file, lines[line] ?? "", withCallApart) }) },
+  ];
+}
+
+export const asPrivateFile: TextEdit = (source) =>
+  findFrontMatter(source) ? setField("private", "true")(source) : `---\nprivate: true\n---\n${source}`;
+
+/** For a file whose name or title raises the doubt. The answer has a line of its own. */
+export function nameDoubts(file: StoredFile, reason: string): readonly Doubt[] {
+  if (file.source.split(/\r?\n/).includes(publicComment)) return [];
+  const text = `All of ${file.fileName}`;
+  const answers = {
+    private: editing(file, text, asPrivateFile),
+    public: editing(file, text, (source) => `${source.trimEnd()}\n\n${publicComment}\n`),
+  };
+  const remedy = `Add “private: true” to the front matter, or ${publicComment} on a line of its own.`;
+  return [{ path: join(file.folder, file.fileName), line: 0, reason: `${reason} ${remedy}`, answers: () => answers }];
+}
+
+/** A doubtful line in a published file that is not Markdown. */
+export interface AttachedLine extends Pick<Doubt, "path" | "line" | "reason" | "isMovable"> {
+  readonly text: string;
+}
+
+/** The season that publishes an attached file, with the fingerprints in its `cleared` field. */
+export interface AttachingSeason {
+  readonly folder: string;
+  readonly cleared?: readonly string[] | undefined;
+}
+
+/**
+ * Such a file cannot hold an answer, so season.md records the line's fingerprint instead, and the file is made private
+ * as a whole. Returns no doubt for a line that has been answered.
+ */
+export function attachmentDoubts(
+  { text, ...doubt }: AttachedLine,
+  { folder, cleared = [] }: AttachingSeason,
+): readonly Doubt[] {
+  const { path } = doubt;
+  const fingerprint = `${basename(path)} ${createHash("sha256").update(text.trim()).digest("hex").slice(0, 8)}`;
+  if (cleared.includes(fingerprint)) return [];
+  const name = relative(folder, path).split(sep).join("/");
+  const moveFile = (): void => {
+    const target = join(folder, movedTextFileOf(name));
+    if (existsSync(target)) throw new Error(`${target} already exists. Rename one of the two files.`);
+    writeTexts({ folder, fileName: "", source: "" }, new Map([[ignoreFile.name, ignoreFile.text]]));
+    createFolder(dirname(target));
+    explainingFailure(path, () => renameSync(path, target));
+  };
+  const answers: Doubt["answers"] = () => {
+    const source = readTextSync(join(folder, "season.md"));
+    const clear = editField("cleared", (fields) => fields.set("cleared", [...cleared, fingerprint]));
+    const isMovable = !name.startsWith("..") && !name.endsWith(".ts") && existsSync(path);
+    return {
+      private: isMovable ? { text: `All of ${name}`, write: moveFile } : undefined,
+      public: source === undefined ? undefined : editing({ folder, fileName: "season.md", source }, text.trim(), clear),
+    };
+  };
+  return [
+    {
+      ...doubt,
+      reason: `${doubt.reason} If it is public, add “${fingerprint}” to the list “cleared” in season.md.`,
+      answers,
+    },
+  ];
 }

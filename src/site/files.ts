@@ -1,5 +1,6 @@
 // Small file-system helpers that the publisher's readers and its writer share.
 import { createHash } from "node:crypto";
+import { existsSync, readFileSync } from "node:fs";
 import { lstat, readdir, readFile, realpath, stat } from "node:fs/promises";
 import { isAbsolute, join, relative, sep } from "node:path";
 import { decodeText } from "../reading/decode-text";
@@ -16,6 +17,9 @@ async function unlessMissing<T>(operation: Promise<T>, fallback: T): Promise<T> 
 
 export const readText = (path: string): Promise<string | undefined> =>
   unlessMissing<string | undefined>(readFile(path).then(decodeText), undefined);
+
+export const readTextSync = (path: string): string | undefined =>
+  existsSync(path) ? decodeText(readFileSync(path)) : undefined;
 
 /** Several seasons are read at once, and a process may be allowed only 256 open files. */
 const concurrentReads = 8;

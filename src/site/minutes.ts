@@ -1,6 +1,5 @@
 // Whether a website has a session's minutes, and where it puts them.
 import { hasMinutes, minutesLines, plainMinutesAnchor } from "../reading/minutes/minutes-section";
-import { propertyIn } from "../reading/markdown/front-matter";
 import { escapeMarkdown } from "../reading/markdown/text-as-markdown";
 import { isMinutesTitle } from "../reading/publishing/minutes-title";
 import { pointComment } from "../reading/publishing/block-roles";
@@ -14,10 +13,6 @@ export const holdsMinutes = (session: Session): boolean =>
   currentSections(session).some(
     ({ anchor, level, title }) => isMinutesTitle(title) && (anchor !== plainMinutesAnchor || level > 2),
   );
-
-/** A page's title is in its front matter or, as in Obsidian, its file's name. */
-export const isMinutesPage = (name: string, text: string): boolean =>
-  [name.replace(/\.md$/i, "").replace(/[_-](?=\p{L})/gu, " "), propertyIn(text, "title")].some(isMinutesTitle);
 
 /** The headings of minutes omit the askers, so that a site can withhold names by removing them from the questions. */
 function withAskers(lines: readonly string[], { points }: Session): readonly string[] {

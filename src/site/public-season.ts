@@ -15,9 +15,8 @@ import { borrowGuides, createNoteRenderer } from "../reading/typesetting";
 import type { Note } from "../wire/reader";
 import { seasonPath, sessionPath } from "../wire/site-links";
 import { cleanPdf, uncleanPdfReason } from "./clean-pdf";
-import { type Doubt, type DoubtContext, findDoubts, reasonToDoubt } from "./doubts";
-import { privateLinkTest } from "./private-links";
-import { linesWithoutCode } from "../reading/markdown/inline-model";
+import type { Doubt } from "./doubts";
+import { passesGate } from "../reading/publishing/gate";
 import type { SiteSeason } from "./content";
 import { describeSessions, type Disclosure, joinDisclosures, publishingHint } from "./disclosure";
 import { contentHash, isInsideFolder } from "./files";
@@ -33,8 +32,7 @@ import { describeVersion, readFolderContents, SeasonFiles } from "./season-files
 interface PublishableSeason {
   readonly content: SiteSeason;
   readonly folder: string;
-  /** `taggedLines` come from all of the site's sources. */
-  doubts(taggedLines: DoubtContext["taggedLines"]): readonly Doubt[];
+  doubts(): readonly Doubt[];
   copies(): readonly (readonly [path: string, bytes: Uint8Array])[];
   disclosure(): Disclosure;
   texts(): readonly PublishedText[];
@@ -71,12 +69,6 @@ export async function publishableSeason(
   const isForMembers = await membersOnlyTest(projectRootOf(folder), season);
   const papers = await readPdfs(folder, season, ownCopies, isForMembers);
   const isPublished = publishedIn([season, ...guides].flatMap(({ sessions }) => sessions));
-  const doubtContext = {
-    withholdsMinutes: !mayPublish(own, "minutes"),
-    withholdsCalls: !mayPublish(own, "call-links"),
-    contacts: own.audience === "internal" ? undefined : [own.ask ?? ""],
-    taggedLines: new Set<string>(),
-  };
   // Only its author could answer a doubt about a note, so such a note is withheld instead.
   const isFit = (note: Note): boolean =>
     ![
@@ -85,8 +77,7 @@ export async function publishableSeason(
       note.target.quote?.prefix,
       note.target.quote?.suffix,
       note.citation?.quotation,
-    ].some((text = "") => hasCall(text)) &&
-    linesWithoutCode(note.body).every((line) => reasonToDoubt(line, doubtContext) === undefined);
+    ].some((text = "") => hasCall(text)) && passesGate(note.body, source.rules);
   const notes = await readSeasonNotes(source, season, guides, registry, { isWithheld, isPublished }, isFit);
   const contents = await readFolderContents(folder, isShipped ? "" : JSON.stringify([own, pages]));
   const files = new SeasonFiles({ folder, path, season, pages, revealsCall: hasCall, isForMembers, contents });
@@ -116,14 +107,11 @@ export async function publishableSeason(
       notes: notes.bySession,
     },
     folder,
-    doubts: (taggedLines) => {
-      const linked = ["about.md", ...[...files.pages.values()].map(({ name }) => name)];
-      const texts = [...source.reviewed].flatMap(([name, text]) =>
-        Object.hasOwn(pages, name) && !linked.includes(name) ? [] : text,
-      );
-      const context = { ...doubtContext, taggedLines, leadsToPrivate: privateLinkTest(source, files) };
-      return [...texts, ...files.reviewed].flatMap((text) => findDoubts(text, context));
-    },
+    doubts: () =>
+      [
+        ...(Object.hasOwn(pages, "about.md") ? ["about.md"] : []),
+        ...[...files.pages.values()].map(({ name }) => name),
+      ].flatMap(source.pageDoubts),
     copies: () => [
       ...papers.copies,
       ...files.copies,
@@ -135,8 +123,6 @@ export async function publishableSeason(
       ...[...files.pages.values()].map(({ name, markdown }) => ({ place: name, lines: linesOf(markdown) })),
       { place: "Notes", lines: [...notes.bySession.values()].flat().flatMap(({ body }) => linesOf(body)) },
       ...(isShipped ? [] : [{ place: "Attached", lines: attached() }, ...files.texts]),
-      // An update shows only what is new, and nobody has marked these parts.
-      { place: "Withheld", lines: source.calls },
     ],
     warnings: () => [...files.warnings, ...notes.warnings],
   };

@@ -8,10 +8,9 @@ import type { Audience, LabRegistry } from "../reading/model/session";
 import { type PreparsedLookup, preparsedLookup, preparsedPath } from "../reading/session/preparsed";
 import { isGuideFolder } from "../reading/session/guide-folder";
 import { readAssets, readStills } from "./assets";
-import { checkSite, readSiteSources } from "./check-site";
 import type { SiteContent } from "./content";
 import { type Disclosure, joinDisclosures } from "./disclosure";
-import { DoubtError, taggedLinesIn } from "./doubts";
+import { type Doubt, DoubtError } from "./doubts";
 import { refuseIfDeployed } from "./workflow";
 import { contentHash, listFolder, readText } from "./files";
 import { attachedGuideFolders, labFoldersWithGuides, redactGuide } from "./guide-folders";
@@ -93,6 +92,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     ...(named.length === written.length ? [] : named),
     ...(await readSeasons(attached, attachedLabs, labFolders, undefined)),
   ].map((source) => redactGuide(source, meeting, redact));
+  stopAt([...sources, ...guideSources].flatMap(({ doubts }) => doubts));
   const runner = request.runsSimulations ? installation : undefined;
   const own = await publishUserLabs(attachedLabs, [...sources, ...guideSources], { runner, isCancelled });
   const labs = [...own.labs, ...shippedLabs];
@@ -134,18 +134,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
   const files = await renderFiles(content, [...assets, ...own.modules], request);
   // Rendering decides which of a season's files are needed.
   for (const [path, bytes] of seasons.flatMap((season) => season.copies())) files.set(path, bytes);
-  const groups = seasons.filter(({ folder }) => !isShipped(folder));
-  const rawSources = await readSiteSources(
-    groups.map(({ folder, content: { season, files: attached } }) => ({
-      folder,
-      season,
-      attachments: [...attached.originals],
-    })),
-  );
-  const taggedLines = taggedLinesIn(rawSources.map(({ text }) => text));
-  const doubts = groups.flatMap((season) => season.doubts(taggedLines));
-  if (doubts.length > 0) throw new DoubtError(doubts);
-  checkSite({ content, files, builtIn: builtInSeasons, installation }, rawSources);
+  stopAt([...seasons.flatMap((season) => season.doubts()), ...catalogue.doubts]);
   const texts = [
     ...seasons.flatMap((season) => season.texts()),
     { place: "Simulations", lines: own.published },
@@ -169,6 +158,10 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
       return `Wrote ${files.size} files to ${out}${removed === 0 ? "" : ` and removed ${formatCount(removed, "stale file")}`}.`;
     },
   };
+}
+
+function stopAt(doubts: readonly Doubt[]): void {
+  if (doubts.length > 0) throw new DoubtError(doubts);
 }
 
 const describeOwnIdeas = ({ length }: SiteContent["ideas"]): readonly string[] =>

@@ -23,7 +23,7 @@ import {
 import { locationsOf } from "../reading/publishing/calls";
 import { listFolder, readText, readTexts } from "./files";
 import { isInSessions } from "./season-layout";
-import { detailsFile } from "../reading/publishing/audience";
+import { detailsFile, ignoredFolders } from "../reading/publishing/audience";
 import { damagedDetails, parseDetails } from "../reading/season/members-only";
 import type { SeasonCopy } from "../reading/season/season-copies";
 import { extendsStem, isConflictCopy } from "../reading/conflict-copies";
@@ -34,6 +34,8 @@ export interface SeasonFolder {
   /** The text of season.md, and the files of the sessions, their questions and their remarks. */
   readonly source: string | undefined;
   readonly files: readonly SessionFile[];
+  /** The Markdown in the members-only folder: moved text, and minutes. */
+  readonly ignored: readonly SessionFile[];
   /** Parses a session's file. The results for `files` are cached. */
   readonly parsed: (file: SessionFile) => ParsedSession;
   /** The records of the last import, if there was one. */
@@ -110,7 +112,19 @@ export async function readSeasonFolder(
   const parses = new Map<SessionFile, ParsedSession>();
   const parsed: SeasonFolder["parsed"] = (file) =>
     getOrInsert(parses, file, () => preparsed?.(file) ?? parseSession(file.source, file.fileName, registry));
-  const { season, problems, sessions } = readSeason(source, folderName(folder), all, registry, parsed);
+  const ignored = (await Promise.all(ignoredFolders.map((inner) => readMarkdownFiles(folder, inner)))).flat();
+  const isBuiltIn = files.every((file) => {
+    const known = preparsed?.(file);
+    return known && parses.set(file, known);
+  });
+  const { season, problems, sessions } = readSeason(
+    source,
+    folderName(folder),
+    [...all, ...ignored],
+    registry,
+    parsed,
+    isBuiltIn,
+  );
   // Nothing of a private file is published, so its problems hold nothing up, unless another file claims to be it.
   const published = sessions.map((each) =>
     each.session.isPrivate
@@ -160,6 +174,7 @@ export async function readSeasonFolder(
     season,
     source,
     files: all,
+    ignored,
     parsed,
     imported: { page, corrections },
     pages,

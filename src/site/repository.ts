@@ -4,14 +4,12 @@ import { execFile } from "node:child_process";
 import { existsSync } from "node:fs";
 import { dirname, join, resolve } from "node:path";
 import { promisify } from "node:util";
-import { joinList } from "../base/text";
 import { namesIn } from "../importer/season/plan";
 import { readStored, storedChanges, wholeTexts } from "../importer/season/private-details";
 import { ignoreFile, mayPublish, membersOnlyFolder } from "../reading/publishing/audience";
-import { callTest, locationsOf } from "../reading/publishing/calls";
 import { localFiles } from "./local-files";
 import { createLabRegistry } from "./read-labs";
-import { projectRootOf, readMovedCalls, readSeasonFolder } from "./read-season-folder";
+import { projectRootOf, readSeasonFolder } from "./read-season-folder";
 import { workflowPath } from "./workflow";
 import { editFiles } from "./write-files";
 
@@ -28,11 +26,7 @@ export async function keepOutOfGit(folders: readonly string[], unsaved: readonly
     const project = projectRootOf(folder);
     if (!isInRepository(resolve(project)) && !existsSync(join(project, workflowPath))) continue;
     const isSaved = !unsaved.some((file) => resolve(dirname(file)) === resolve(folder));
-    messages.push(
-      isSaved ? await moveDetails(folder) : undefined,
-      await findCalls(folder),
-      await ignorePapers(project),
-    );
+    messages.push(isSaved ? await moveDetails(folder) : undefined, await ignorePapers(project));
   }
   return [...new Set(messages.flatMap((message) => message || []))];
 }
@@ -45,17 +39,6 @@ async function moveDetails(folder: string): Promise<string> {
   if (notice === "" && !mayPublish(season, "call-links")) return "";
   editFiles([...texts].map(([name, after]) => ({ path: join(folder, name), before: stored.get(name), after })));
   return notice && `${folder}: ${notice}`;
-}
-
-/** Finds the calls that somebody wrote into a text by hand. */
-async function findCalls(folder: string): Promise<string | undefined> {
-  const { season, source = "", files, pages } = await readSeasonFolder(folder, createLabRegistry([]));
-  if (season.audience === "internal" || mayPublish(season, "call-links")) return undefined;
-  const isCall = callTest([...locationsOf(season), ...(await readMovedCalls(folder))], [], season.ask);
-  const texts = [["season.md", source], ...Object.entries(pages), ...files.map((file) => [file.fileName, file.source])];
-  const names = texts.flatMap(([name = "", text = ""]) => (text.split("\n").some(isCall) ? name : []));
-  if (names.length === 0) return undefined;
-  return `Anyone who can see the repository can read the call in ${joinList(names)}. Move it to “Call link” in the schedule.`;
 }
 
 async function ignorePapers(project: string): Promise<string | undefined> {

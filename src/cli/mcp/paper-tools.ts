@@ -3,14 +3,7 @@ import { completable, type McpServer } from "@modelcontextprotocol/server";
 import * as z from "zod";
 import { summariseCheck } from "../../reading/guide-check/check-guide";
 import type { SharedPaper } from "../../wire/shared-paper";
-import {
-  checkGuideFile,
-  formatProblem,
-  publicReport,
-  readGuideFile,
-  refuseGuideLeaks,
-  sharedCopyOf,
-} from "../papers/guide-file";
+import { checkGuideFile, formatProblem, readGuideFile, refusePrivateGuide, sharedCopyOf } from "../papers/guide-file";
 import { formatIdeas, reportIdeas } from "../papers/ideas";
 import { howToShare, type SharedPapers, sourceOf } from "../papers/shared-papers";
 import { guidePrompt } from "./guide-prompt";
@@ -135,6 +128,7 @@ async function listIdeas({ content, project }: SharedPaper): Promise<string> {
 
 async function checkDraft(path: string, shared: SharedPapers): Promise<string> {
   const guide = await readGuideFile(expandTilde(path));
+  refusePrivateGuide(guide);
   const { readings, fileName, drafted } = guide.session;
   const papers = new Map(
     readings.flatMap((reading) => {
@@ -143,9 +137,7 @@ async function checkDraft(path: string, shared: SharedPapers): Promise<string> {
     }),
   );
   const check = await checkGuideFile(guide, papers);
-  const { problems, notices } = publicReport(check, guide);
-  const lines = [...problems.map((problem) => formatProblem(fileName, problem)), ...notices];
-  await refuseGuideLeaks(guide, "this answer", lines);
+  const lines = check.problems.map((problem) => formatProblem(fileName, problem));
   if (papers.size === 0)
     throw new Error(
       [...lines, "Not checked: no reading has the title of a shared paper.", listPapers(shared)].join("\n"),

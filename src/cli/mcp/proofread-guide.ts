@@ -2,15 +2,7 @@
 import { errorMessage } from "../../base/errors";
 import { formatCount } from "../../base/text";
 import { UsageError } from "../arguments";
-import {
-  byFileAndLine,
-  formatProblem,
-  hasOtherLineNumbers,
-  otherLineNumbersNotice,
-  publicGuide,
-  readGuideFile,
-  refuseGuideLeaks,
-} from "../papers/guide-file";
+import { byFileAndLine, formatProblem, readGuideFile, refusePrivateGuide } from "../papers/guide-file";
 import { proofread } from "../proofs/proofread";
 import { rasterise } from "../proofs/rasterise";
 import { sheetsOf } from "../proofs/sheets";
@@ -38,8 +30,8 @@ async function drawSheets(sheets: readonly string[]) {
 }
 
 export async function proofreadGuide({ file, only, everyStep, sheet = 1 }: Request, context: ToolContext) {
-  const written = await readGuideFile(expandTilde(file));
-  const guide = publicGuide(written);
+  const guide = await readGuideFile(expandTilde(file));
+  refusePrivateGuide(guide);
   const timeout = AbortSignal.timeout(toolTimeoutSeconds * 1000);
   const signal = AbortSignal.any([context.signal, timeout]);
   const onProgress = (): Promise<void> => context.reportProgress("Playing the guide");
@@ -57,13 +49,11 @@ export async function proofreadGuide({ file, only, everyStep, sheet = 1 }: Reque
   const { articleWords, scenes } = guide.session;
   const summary = [
     `${formatCount(problems.length, "problem")}.`,
-    hasOtherLineNumbers(written, guide) && otherLineNumbersNotice,
     `The article has ${formatCount(articleWords.shared, "word")} and ${formatCount(scenes.length, "scene")}.`,
     images.length > 0 &&
       `Sheets ${sheet} to ${last} of ${sheets.length} follow. Compare each passage with its picture.`,
     failure ?? (last < sheets.length && `For more, pass sheet: ${last + 1}.`),
   ];
   const lines = problems.map((problem) => formatProblem(guide.session.fileName, problem));
-  await refuseGuideLeaks(written, "this answer", [...lines, ...sheets]);
   return { text: [...lines, summary.filter(Boolean).join(" ")].join("\n"), images };
 }

@@ -1,29 +1,20 @@
 // Reads a session file with its season and its project's simulations, and checks it. Nothing is executed.
 import { readFile } from "node:fs/promises";
 import { basename, dirname, join, posix, resolve } from "node:path";
-import { formatCount } from "../../base/text";
 import { decodeText } from "../../reading/decode-text";
-import { splitIntoLines } from "../../reading/markdown/block-model";
-import { checkGuide, type GuideCheck } from "../../reading/guide-check/check-guide";
+import { checkGuide } from "../../reading/guide-check/check-guide";
 import { drawingPathsOf } from "../../reading/guide-check/picture-claims";
 import type { SourcePaper } from "../../reading/guide-check/source-paper";
-import { refuseLeaks } from "../../reading/last-check/refuse-leaks";
-import { questionsFolder } from "../../reading/meeting/question-files";
 import { isSamePaper } from "../../reading/papers/resolve-paper";
-import { withoutOtherFilesHeadings } from "../../reading/publishing/heading-links";
-import { publicSeason, publicSession } from "../../reading/publishing/privacy";
-import { publicProblems, publicSource } from "../../reading/publishing/private-fields";
-import { publicRemarksProblems } from "../../reading/remarks/public-remarks";
-import { withRemarks } from "../../reading/remarks/attach-remarks";
+import { mayPublish } from "../../reading/publishing/audience";
+import { refuseDoubts } from "../../reading/publishing/gate";
+import { doubtsIn } from "../../reading/season/gated-files";
 import { remarksFolder } from "../../reading/session/remarks-file";
 import { type OwnRemarks, ownRemarksOf, remarksProblems } from "../../reading/remarks/remarks-problems";
 import type { FileProblem } from "../../reading/model/problem";
 import { readSeason } from "../../reading/season/read-season";
-import { findSeasonCopies, isMorePrivate } from "../../reading/season/season-copies";
-import { seasonSecretsOf, withSeasonSecrets } from "../../reading/season/season-secrets";
 import type { LabRegistry, ParsedSession, Reading, Season } from "../../reading/model/session";
 import { isSessionFile } from "../../reading/session/session-file";
-import { readSeasonSources, scriptsIn } from "../../site/check-site";
 import { isInsideFolder } from "../../site/files";
 import { createLabRegistry, findUserLabs, shippedLabs } from "../../site/read-labs";
 import { readMarkdownFiles } from "../../site/read-season-folder";
@@ -58,20 +49,7 @@ export async function readGuideFile(path: string): Promise<GuideFile> {
       `There is no session at ${path}. A session is a Markdown file with front matter, in sessions/SEASON/.`,
     );
   const labFiles = new Map(labs.map(({ folder: own, description: { id } }) => [id, join(own, `${id}.lab.ts`)]));
-  const questions = await readMarkdownFiles(folder, `${questionsFolder}/`);
-  // The questions in files of their own are not part of the guide, but its file may hold their minutes.
-  const secrets = seasonSecretsOf(written.sessions, [...files, ...questions], [season ?? ""], registry);
-  const withheld = new Set(
-    findSeasonCopies([...files, ...remarks]).flatMap(({ copy, original }) =>
-      isMorePrivate(copy, original) ? original : [],
-    ),
-  );
-  const session = withRemarks(
-    withSeasonSecrets(parsed.session, file.source, secrets, registry),
-    remarks,
-    secrets,
-    withheld,
-  );
+  const { session } = parsed;
   return {
     session,
     problems: [...parsed.problems, ...remarksProblems(written, session, registry)],
@@ -84,50 +62,16 @@ export async function readGuideFile(path: string): Promise<GuideFile> {
   };
 }
 
-/** Returns the guide without its private text, for an assistant or an export. Its lines may have other numbers. */
-export function publicGuide(guide: GuideFile): GuideFile {
-  const { session, source, problems } = guide;
-  if (session.isPrivate)
-    throw new Error(`${session.fileName} is tagged as private, so none of it can be shown. Remove the tag first.`);
-  const shown = publicSession(session);
-  return {
-    ...guide,
-    session: { ...shown, body: withoutOtherFilesHeadings(shown.body) },
-    source: withoutOtherFilesHeadings(session.publicVersion ? publicSource(source, session) : source),
-    problems: session.publicVersion ? onPublicLines(problems, guide) : problems,
-    remarks: session.publicVersion ? ownRemarksOf(publicSeason(guide.season), shown, guide.registry) : guide.remarks,
-  };
+/** Throws unless all of a guide may go to an assistant or be passed on. */
+export function refusePrivateGuide({ session, season, source }: GuideFile): void {
+  const { fileName, isPrivate, doubts = [], publicVersion } = session;
+  if (isPrivate) throw new Error(`${fileName} is tagged as private, so none of it can be shown. Remove the tag first.`);
+  const rules = { withholdsMinutes: !mayPublish(season, "minutes") };
+  refuseDoubts({
+    doubts: [...doubts, ...doubtsIn({ fileName, source }, rules).filter(({ kind }) => kind === "minutes")],
+  });
+  if (publicVersion) throw new Error(`The remarks of ${fileName} are private, or have a conflict copy that is.`);
 }
-
-/** Throws if texts that are about to be passed on hold anything that the guide's folder marks as private. */
-export async function refuseGuideLeaks({ folder }: GuideFile, name: string, texts: readonly string[]): Promise<void> {
-  const outputs = texts.map((text) => [name, text] as const);
-  refuseLeaks(outputs, { sources: await readSeasonSources(folder), alsoPublic: programTexts() });
-}
-
-/** Private text may quote a simulation or a message, whose words are in the program itself. */
-function* programTexts(): Generator<string> {
-  yield JSON.stringify(shippedLabs);
-  yield* scriptsIn(__dirname);
-}
-
-/** Omits the problems on lines that are not wholly public, because a message may quote its line. */
-function onPublicLines(problems: readonly FileProblem[], { source, session }: GuideFile): readonly FileProblem[] {
-  const own = publicProblems(
-    problems.filter(({ file }) => file === undefined),
-    source,
-    session,
-  );
-  return [...own, ...publicRemarksProblems(problems, session)];
-}
-
-const lineCountsOf = (guide: GuideFile): string =>
-  [guide, ...guide.remarks].map(({ source }) => splitIntoLines(source).length).join();
-
-export const hasOtherLineNumbers = (written: GuideFile, shown: GuideFile): boolean =>
-  lineCountsOf(written) !== lineCountsOf(shown);
-
-export const otherLineNumbersNotice = "Private text and comments are left out, so line numbers may differ.";
 
 /** Prefers the reading's own file, because two editions have the same title. */
 export const sharedCopyOf = (
@@ -159,20 +103,6 @@ export async function checkGuideFile(
   );
   const all = [...guide.problems, ...problems, ...inRuns];
   return { ...check, problems: all.toSorted(byFileAndLine) };
-}
-
-/** Omits the problems that may quote private text, and counts them in `notices`. Those in `shown` are kept. */
-export function publicReport(
-  { problems }: GuideCheck,
-  guide: GuideFile,
-  shown: readonly FileProblem[] = [],
-): { readonly problems: readonly FileProblem[]; readonly notices: readonly string[] } {
-  const kept = new Set([...shown, ...onPublicLines(problems, guide)]);
-  const withheld = problems.filter((problem) => !kept.has(problem)).length;
-  return {
-    problems: problems.filter((problem) => kept.has(problem)),
-    notices: withheld === 0 ? [] : [`Not shown: ${formatCount(withheld, "problem")} in private text or comments.`],
-  };
 }
 
 export const byFileAndLine = (one: FileProblem, other: FileProblem): number =>

@@ -3,25 +3,19 @@ import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { summariseCheck } from "../../reading/guide-check/check-guide";
 import { SourcePaper } from "../../reading/guide-check/source-paper";
-import { isPrivateReading } from "../../reading/publishing/privacy";
 import type { Session } from "../../reading/model/session";
 import { UsageError } from "../arguments";
 import { commandUsage } from "../help";
 import type { OptionValues } from "../options";
 import { articleText } from "../proofs/article-text";
 import { proofread, type Proofs } from "../proofs/proofread";
-import { proofsPage } from "../proofs/proofs-page";
 import { writeProofs } from "../proofs/write-proofs";
 import {
   checkGuideFile,
   formatProblem,
   type GuideFile,
-  hasOtherLineNumbers,
-  otherLineNumbersNotice,
-  publicGuide,
-  publicReport,
   readGuideFile,
-  refuseGuideLeaks,
+  refusePrivateGuide,
   sharedCopyOf,
 } from "./guide-file";
 import { readPdf } from "./read-pdf";
@@ -34,10 +28,8 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
   if (article) {
     if (json || pdf.length > 0 || folder !== undefined || only)
       throw new UsageError("--article prints the text, so it takes no other option.");
-    const shown = publicGuide(guide);
-    const text = articleText(shown.session, await proofread({ ...shown, remarks: [] }, { frames: "last" }));
-    await refuseGuideLeaks(guide, "the article", [text]);
-    console.log(text);
+    refusePrivateGuide(guide);
+    console.log(articleText(guide.session, await proofread({ ...guide, remarks: [] }, { frames: "last" })));
     return 0;
   }
   const proofs =
@@ -52,20 +44,18 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
     if (content) papers.set(reading.id, new SourcePaper(content));
   }
   const check = await checkGuideFile(guide, papers, proofs.problems);
-  const report = folder === undefined ? { ...check, notices: [] } : publicReport(check, guide, proofs.problems);
-  const summary = [...report.notices, summariseCheck(check)].join("\n");
+  const summary = summariseCheck(check);
   if (json) {
-    const problems = report.problems.map(({ file, line, from = 0, severity, message }) => ({
+    const problems = check.problems.map(({ file, line, from = 0, severity, message }) => ({
       file,
       line: line + 1,
       column: from + 1,
       severity,
       message,
     }));
-    const compared = check.compared.filter((id) => folder === undefined || !isPrivateReading(guide.session, id));
-    console.log(JSON.stringify({ compared, problems, summary }, undefined, 2));
+    console.log(JSON.stringify({ compared: check.compared, problems, summary }, undefined, 2));
   } else {
-    console.log([...report.problems.map((problem) => formatProblem(path, problem)), summary].join("\n"));
+    console.log([...check.problems.map((problem) => formatProblem(path, problem)), summary].join("\n"));
   }
   if (papers.size === 0 && folder === undefined)
     throw new UsageError(
@@ -74,13 +64,11 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
   return check.problems.some(({ severity }) => severity === "error") ? 1 : 0;
 }
 
-/** Proofs are made to be passed on, so they show only the guide's public text. */
+/** Proofs are made to be passed on, so the guide must have nothing private. */
 async function drawProofs(guide: GuideFile, folder: string, only: readonly string[] | undefined): Promise<Proofs> {
-  const shown = publicGuide(guide);
-  const proofs = await proofread(shown, { only, frames: only ? "all" : "first and last" });
-  await refuseGuideLeaks(guide, "the proofs", [proofsPage(proofs)]);
+  refusePrivateGuide(guide);
+  const proofs = await proofread(guide, { only, frames: only ? "all" : "first and last" });
   console.error(await writeProofs(proofs, folder));
-  if (hasOtherLineNumbers(guide, shown)) console.error(otherLineNumbersNotice);
   return proofs;
 }
 

@@ -29,7 +29,8 @@ import { sessionCommands } from "../commands/session-commands";
 import { startHereCommands } from "../commands/start-here";
 import { siteCommands } from "../commands/publish-season";
 import { versionCommands } from "../commands/version-commands";
-import { makeSelectionPrivate, shadePrivateText } from "../commands/private-text";
+import { movePrivateText } from "../commands/move-private-text";
+import { makeSelectionPrivate, watchPrivateText } from "../commands/private-text";
 
 export async function createServices(
   context: vscode.ExtensionContext,
@@ -73,9 +74,10 @@ export async function createServices(
     ...guideCommands(services),
     addQuestions: registerQuestionsPanel(services),
     makePrivate: () => makeSelectionPrivate(services),
+    movePrivateText: (subject) => movePrivateText(services, subject),
     ...userLabCommands(services),
     ...siteCommands(services),
   };
-  context.subscriptions.push(registerLanguageFeatures(core.library), shadePrivateText(services));
+  context.subscriptions.push(registerLanguageFeatures(core.library), watchPrivateText(services));
   return { ...services, commands, run: (id, subject) => runCommand(commands, core.log, id, subject) };
 }

@@ -10,8 +10,8 @@ import { offerToOpen, stylesheet } from "../panels/session/export-files";
 import type { FeatureServices } from "./services";
 import { exportedLinks } from "../library/export-links";
 import type { Note } from "../../reading/model/note";
-import { noNotes, type NoteChoice, sessionCheck } from "../library/check-export";
-import { noteChoices } from "./note-choices";
+import { refuseDoubts } from "../../reading/publishing/gate";
+import { type NoteChoice, noNotes, noteChoices } from "./note-choices";
 import { type ExportFile, refuseIfPrivate, saveExport } from "../library/save-export";
 import { GatheredNotes } from "../notes/gathered-notes";
 import { inlinePictures, readPictures } from "../notes/shown-pictures";
@@ -30,6 +30,7 @@ interface Choices {
 
 export async function exportSession(services: FeatureServices, entry: SessionEntry): Promise<void> {
   refuseIfPrivate(entry);
+  refuseDoubts(entry.session);
   const format = await pickFormat(entry);
   const choice = format && (await pickNotes(services, entry));
   if (format === undefined || choice === undefined) return;
@@ -52,7 +53,6 @@ export async function exportSession(services: FeatureServices, entry: SessionEnt
           pictures = await services.sessions.pictures(entry);
         return render(services, entry, { format, notes, pictures, target });
       }),
-    check: () => sessionCheck(entry, choice, pictures),
   });
   if (saved) await offerToOpen(saved, format.extension);
 }

@@ -1,11 +1,18 @@
 // The choices of notes that the export commands offer.
 import * as vscode from "vscode";
 import { noteSelections } from "../../reading/export/note-selections";
+import type { Note } from "../../reading/model/note";
+import type { Public } from "../../reading/publishing/privacy";
 import type { SessionEntry } from "../library/catalogue";
-import type { NoteChoice } from "../library/check-export";
 import { knownTextOf } from "../library/known-text";
 import { GatheredNotes } from "../notes/gathered-notes";
 import type { FeatureServices } from "./services";
+
+export interface NoteChoice {
+  readonly notes: readonly Public<Note>[];
+}
+
+export const noNotes: NoteChoice = { notes: [] };
 
 /** Returns none if there are no notes. */
 export async function noteChoices(
@@ -27,6 +34,5 @@ export async function noteChoices(
     description: String(notes.length),
     detail,
     notes,
-    written: scope === "private" ? [] : all,
   }));
 }

@@ -33,8 +33,7 @@ import { openNoteSource } from "../notes/open-source-file";
 import { userName } from "../library/note-folders";
 import { GatheredNotes } from "../notes/gathered-notes";
 import { chooseNotesLocation } from "./notes-location";
-import { noNotes, sessionCheck } from "../library/check-export";
-import { noteChoices } from "./note-choices";
+import { noNotes, noteChoices } from "./note-choices";
 import { type ExportFile, saveExport } from "../library/save-export";
 import { stemOf } from "../library/note-locations";
 import { isObject } from "../../base/json";
@@ -211,7 +210,6 @@ async function exportAnnotations(services: FeatureServices, subject: unknown): P
     filters: { "Web Annotations": ["jsonld"], Hypothesis: ["json"] },
     isPersonal: true,
     render: (uri) => (files = annotationFiles(entry, notes, uri)),
-    check: () => sessionCheck(entry, choice),
   });
   if (!saved) return;
   const message = vscode.l10n.t("Notes exported: {0}.", notes.length);

@@ -1,99 +1,53 @@
-// Shades private text in the Markdown editor as it is typed, marks a selection as private, and confines a tag.
+// Shades the lines that keep a season's file from going out, and moves a selection to a private place.
 import * as vscode from "vscode";
 import { withLineFeeds } from "../../reading/lossless";
 import { fileIdIn } from "../../reading/notes/file-identity";
-import { undatedSession } from "../../reading/papers/paper-session";
-import { lineOffsets, type Span } from "../../reading/markdown/spans";
-import { privatePoints } from "../../reading/publishing/privacy";
-import { remarksFolder } from "../../reading/session/remarks-file";
-import {
-  marksToConfineTag,
-  marksToWithhold,
-  privateSpans,
-  privateSpansInNotes,
-} from "../../reading/notes/private-spans";
-import { ignoring } from "../../wire/failures";
+import { movedTextFileOf } from "../../reading/publishing/audience";
+import { doubtReasons, findDoubts } from "../../reading/publishing/gate";
+import { isPrivateFile } from "../../reading/publishing/private-files";
+import { textsAfterMove, withoutLines } from "../../reading/season/moved-text";
+import type { Catalogue } from "../library/catalogue";
+import { applyChanges } from "../library/session-file";
 import { mayBeSession } from "../library/session-path";
-import { ownedFiles } from "../notes/file-owners";
+import { SharedTextFiles } from "../platform/shared-text-file";
 import type { FeatureServices } from "./services";
 
-type Services = Pick<FeatureServices, "library" | "notes">;
-type SpanFinder = (source: string) => readonly Span[];
+type Services = Pick<FeatureServices, "library" | "notes" | "versions">;
 
 const delayMs = 200;
 
-const isRemarksUri = ({ path }: vscode.Uri): boolean => path.split("/").at(-2) === remarksFolder;
+const holdsNotes = ({ notes }: Services, document: vscode.TextDocument): boolean =>
+  /\.md$/i.test(document.uri.path) &&
+  (notes.index.isNotesFile(document.uri) || fileIdIn(document.getText()) !== undefined);
 
-/** Returns undefined for a file that is neither a season's nor a notes file, since nothing filters it. */
-async function spanFinderFor(
-  { library, notes }: Services,
-  document: vscode.TextDocument,
-): Promise<SpanFinder | undefined> {
-  const { uri } = document;
-  if (mayBeSession(uri)) {
-    const session = (await library.session(uri.toString()))?.session;
-    const secrets = session && { ...session.seasonSecrets, points: privatePoints(session) };
-    return (source) => privateSpans(source, { ...secrets, isRemarks: isRemarksUri(uri) });
-  }
-  if (!/\.md$/i.test(uri.path) || !(notes.index.isNotesFile(uri) || fileIdIn(document.getText()))) return undefined;
-  const [owned] = await ownedFiles(notes.index, library, ({ markdown }) => String(markdown) === String(uri));
-  const session = owned?.entry.session ?? undatedSession("notes", 0, { title: "" });
-  return (markdown) => privateSpansInNotes({ markdown, anchors: owned?.file.texts.anchors ?? "" }, session);
+function decorationsOf(document: vscode.TextDocument): vscode.DecorationOptions[] {
+  const text = document.getText();
+  if (!mayBeSession(document.uri) || isPrivateFile(text)) return [];
+  return findDoubts(text).map(({ line, kind }) => ({
+    range: document.lineAt(line).range,
+    hoverMessage: vscode.l10n.t("{0} To take it out of this file, choose Make Selection Private.", doubtReasons[kind]),
+  }));
 }
 
-/** Returns a document's text with line feeds, and conversions between its offsets and the editor's positions. */
-function sourceOf(document: vscode.TextDocument) {
-  const source = withLineFeeds(document.getText());
-  const starts = lineOffsets(source.split("\n"));
-  return {
-    source,
-    offsetAt: ({ line, character }: vscode.Position): number => (starts[line] ?? 0) + character,
-    positionAt: (offset: number): vscode.Position => {
-      const line = starts.findLastIndex((start) => start <= offset);
-      return new vscode.Position(line, offset - (starts[line] ?? 0));
-    },
-  };
+function offerToMove(catalogue: Catalogue): void {
+  const hasDoubts = catalogue.some(({ season }) => [season, ...season.sessions].some(({ doubts }) => doubts));
+  void vscode.commands.executeCommand("setContext", "idsrg.hasDoubts", hasDoubts);
 }
 
-/** A remark or a note is withheld whole, so only the other files of a season offer this. */
-function offerToConfineTag(document: vscode.TextDocument, range: vscode.Range): vscode.CodeAction[] {
-  if (!mayBeSession(document.uri) || isRemarksUri(document.uri)) return [];
-  const { source, offsetAt, positionAt } = sourceOf(document);
-  const marks = marksToConfineTag(source, offsetAt(range.start));
-  if (!marks) return [];
-  const action = new vscode.CodeAction(vscode.l10n.t("Only this paragraph"), vscode.CodeActionKind.QuickFix);
-  action.edit = new vscode.WorkspaceEdit();
-  for (const { offset, text } of marks) action.edit.insert(document.uri, positionAt(offset), text);
-  return [action];
-}
-
-export function shadePrivateText(services: Services): vscode.Disposable {
+/** Also keeps the versions of the files that Git ignores. */
+export function watchPrivateText(services: Services): vscode.Disposable {
   const shading = vscode.window.createTextEditorDecorationType({
     backgroundColor: "rgba(128, 128, 128, 0.22)",
     border: "1px dashed",
     borderColor: new vscode.ThemeColor("contrastBorder"),
     overviewRulerColor: new vscode.ThemeColor("descriptionForeground"),
-    // Text that is typed at the edge may be public.
-    rangeBehavior: vscode.DecorationRangeBehavior.ClosedClosed,
   });
-  const hoverMessage = vscode.l10n.t(
-    "Private: left out of the website, exports and meetings. Anyone who has this file can read it.",
-  );
-  const shade = async (editor: vscode.TextEditor): Promise<void> => {
-    const spansIn = await spanFinderFor(services, editor.document);
-    if (editor === vscode.window.activeTextEditor)
-      void vscode.commands.executeCommand("setContext", "idsrg.canBePrivate", spansIn !== undefined);
-    if (!spansIn) return editor.setDecorations(shading, []);
-    const { source, positionAt } = sourceOf(editor.document);
-    const ranges = spansIn(source).map(({ from, to }) => new vscode.Range(positionAt(from), positionAt(to)));
-    editor.setDecorations(
-      shading,
-      ranges.map((range) => ({ range, hoverMessage })),
-    );
-  };
   const shadeAll = (): void => {
     for (const editor of vscode.window.visibleTextEditors)
-      shade(editor).catch(ignoring("the next edit shades it again"));
+      editor.setDecorations(shading, decorationsOf(editor.document));
+    const document = vscode.window.activeTextEditor?.document;
+    const canBePrivate = document !== undefined && (mayBeSession(document.uri) || holdsNotes(services, document));
+    if (document) void vscode.commands.executeCommand("setContext", "idsrg.canBePrivate", canBePrivate);
   };
   let timer: number | undefined;
   const shadeSoon = (): void => {
@@ -103,38 +57,83 @@ export function shadePrivateText(services: Services): vscode.Disposable {
   shadeAll();
   return vscode.Disposable.from(
     shading,
-    vscode.languages.registerCodeActionsProvider(
-      { pattern: "**/sessions/**/*.md" },
-      { provideCodeActions: offerToConfineTag },
-      { providedCodeActionKinds: [vscode.CodeActionKind.QuickFix] },
-    ),
     vscode.window.onDidChangeVisibleTextEditors(shadeAll),
     vscode.window.onDidChangeActiveTextEditor(shadeSoon),
     vscode.workspace.onDidChangeTextDocument(({ document }) => /\.md$/i.test(document.uri.path) && shadeSoon()),
-    services.library.onDidChange(shadeSoon),
+    services.library.onDidRead(offerToMove),
+    services.library.onDidReadIgnoredFile(({ uri, source }) => void services.versions.tryRecord(uri, source)),
     { dispose: () => clearTimeout(timer) },
   );
 }
 
-/** Without a selection, applies to the cursor's line. */
+/** A line that is left without text goes too. `text` has line feeds. */
+function withoutRange(text: string, { start, end }: vscode.Range): string {
+  const lines = text.split("\n");
+  const last = end.character === 0 && end.line > start.line ? end.line - 1 : end.line;
+  const after = last === end.line ? (lines[last] ?? "").slice(end.character) : "";
+  const before = (lines[start.line] ?? "").slice(0, start.character);
+  const rest = (/^\s|^$/.test(after) ? before.trimEnd() : before) + after;
+  if (/^[\s>]*(?:[-*+]|\d+[.)]|#+)?\s*$/.test(rest)) return withoutLines(text, { start: start.line, end: last + 1 });
+  return lines.toSpliced(start.line, last + 1 - start.line, rest).join("\n");
+}
+
+async function save(document: vscode.TextDocument): Promise<void> {
+  if (document.isDirty && !(await document.save()))
+    throw new Error(vscode.l10n.t("The text was not made private, because its file could not be saved."));
+}
+
+async function moveSelection(
+  { library }: Services,
+  document: vscode.TextDocument,
+  ranges: readonly vscode.Range[],
+): Promise<void> {
+  const text = document.getText();
+  await save(document);
+  const fileName = /(?<=\/sessions\/[^/]+\/)(?:questions\/|remarks\/)?[^/]+$/i.exec(document.uri.path)?.[0] ?? "";
+  const folder = document.uri.with({ path: document.uri.path.slice(0, -fileName.length - 1) });
+  const moved = await new SharedTextFiles().read(vscode.Uri.joinPath(folder, movedTextFileOf(fileName)));
+  const shown = ranges
+    .toSorted((one, other) => other.start.line - one.start.line || other.start.character - one.start.character)
+    .reduce(withoutRange, withLineFeeds(text));
+  const changes = [...textsAfterMove(fileName, { text, moved }, shown)].map(([name, after]) => ({
+    name,
+    change: (before: string): string => {
+      if (name === fileName && ![text, after].map(withLineFeeds).includes(withLineFeeds(before)))
+        throw new Error(vscode.l10n.t("It has changed since you selected the text. Try again."));
+      return after;
+    },
+  }));
+  await applyChanges(folder, changes, withLineFeeds(`${text}\n${moved}`));
+  await library.refresh();
+  void vscode.window.showInformationMessage(
+    vscode.l10n.t(
+      "Moved to {0}, which Git ignores. You still see it in place on the session's page.",
+      movedTextFileOf(fileName),
+    ),
+  );
+}
+
+/** Without a selection, applies to the cursor's line. A note is tagged, and then moves to the personal folder whole. */
 export async function makeSelectionPrivate(services: Services): Promise<void> {
   const editor = vscode.window.activeTextEditor;
-  const spansIn = editor && (await spanFinderFor(services, editor.document));
-  if (!editor || !spansIn)
+  if (!editor || !(mayBeSession(editor.document.uri) || holdsNotes(services, editor.document)))
     throw new Error(vscode.l10n.t("Select some text in a session's or a notes file's Markdown first."));
-  // Each edit moves the other selections, and may cover them too.
-  for (const at of editor.selections.keys()) {
-    const selection = editor.selections[at] ?? editor.selection;
-    const { start, end } = selection.isEmpty ? editor.document.lineAt(selection.start).range : selection;
-    const { source, offsetAt, positionAt } = sourceOf(editor.document);
-    const marks = marksToWithhold(source, { from: offsetAt(start), to: offsetAt(end) }, spansIn);
-    if (!marks)
-      throw new Error(
-        vscode.l10n.t(
-          "This could not be made private. Select text below the front matter, or add #private to a field.",
-        ),
-      );
-    if (!(await editor.edit((edit) => marks.forEach(({ offset, text }) => edit.insert(positionAt(offset), text)))))
-      throw new Error(vscode.l10n.t("The text was not made private, because its file could not be edited."));
-  }
+  const { document, selections } = editor;
+  const ranges = selections.map((selection) =>
+    selection.isEmpty ? document.lineAt(selection.start).range : selection,
+  );
+  if (mayBeSession(document.uri)) return moveSelection(services, document, ranges);
+  // A label's line must end in its note's id.
+  const ends = ranges.flatMap(({ start, end }) =>
+    Array.from({ length: end.line - start.line + Number(end.character > 0) }, (_, at) =>
+      document.lineAt(start.line + at),
+    )
+      .filter(
+        ({ text }, at, all) => text.trim() !== "" && (at === all.length - 1 || (all[at + 1]?.text ?? "").trim() === ""),
+      )
+      .map(({ lineNumber, text }) => new vscode.Position(lineNumber, text.search(/(?:\s\^n-[\w-]+)?\s*$/))),
+  );
+  if (!(await editor.edit((edit) => ends.forEach((end) => edit.insert(end, " #private")))))
+    throw new Error(vscode.l10n.t("The text was not made private, because its file could not be edited."));
+  await save(document);
 }

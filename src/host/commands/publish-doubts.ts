@@ -1,51 +1,75 @@
-// Asks the organiser about each doubt that has stopped publishing, and writes the answer into the source.
+// Asks the organiser about a doubt that has stopped publishing, and writes the answer.
 import * as vscode from "vscode";
-import { ellipsise } from "../../base/text";
-import { keepingLineEndings } from "../../reading/lossless";
+import { formatCount } from "../../base/text";
 import type { Doubt } from "../../site/publishing";
-import { applyChanges } from "../library/session-file";
 import { baseName } from "../platform/files";
+import { moveFromSeasons } from "./move-private-text";
+import type { FeatureServices } from "./services";
 
 /** The publisher is a separate bundle, so its error is recognised by its shape. */
 export const doubtsIn = (error: unknown): readonly Doubt[] =>
   error instanceof Error && "doubts" in error ? (error.doubts as readonly Doubt[]) : [];
 
-const quotedLengthMax = 200;
+/** A dialog has room for about this much. Anything longer is selected in the editor behind it. */
+const quotedLinesMax = 16;
 
-/** Returns false as soon as the organiser cancels, which leaves the doubtful line open in an editor. */
-export async function settleDoubts(doubts: readonly Doubt[]): Promise<boolean> {
-  for (const [at, { path, lines, reason, answers }] of doubts.entries()) {
-    const uri = vscode.Uri.file(path);
-    const [first = 0] = lines;
+function quote(text: string): string {
+  const lines = text.split("\n");
+  const rest = lines.length - quotedLinesMax;
+  return rest > 0
+    ? [...lines.slice(0, quotedLinesMax), vscode.l10n.t("and {0} more", formatCount(rest, "line"))].join("\n")
+    : text;
+}
+
+/**
+ * Settles the first doubt, or all that Move Private Text can. An answer moves lines, so the caller has to look for the
+ * others again. Returns false if the organiser cancels, which leaves the doubtful text open in an editor.
+ */
+export async function settleDoubts(
+  services: FeatureServices,
+  doubts: readonly Doubt[],
+  seasons: readonly vscode.Uri[],
+): Promise<boolean> {
+  const [first] = doubts;
+  if (!first) return true;
+  const { path, line, reason } = first;
+  const uri = vscode.Uri.file(path);
+  const answers = first.answers();
+  if (!/\.pdf$/i.test(path)) {
     const document = await vscode.workspace.openTextDocument(uri);
-    await vscode.window.showTextDocument(document, { selection: new vscode.Range(first, 0, first + 1, 0) });
+    const { start = line, end = line + 1 } = answers.private?.lines ?? {};
+    await vscode.window.showTextDocument(document, { selection: new vscode.Range(start, 0, end, 0) });
     // Publishing reads the saved file, so it would meet the same doubt again.
     if (document.isDirty) throw new Error(vscode.l10n.t("Save {0}, and publish again.", baseName(uri)));
-    const written = document.getText().split(/\r?\n/);
-    const choices = new Map([
-      [vscode.l10n.t("Make private"), answers.private],
-      [vscode.l10n.t("This is public"), answers.public],
-    ]);
-    const detail = [
-      vscode.l10n.t("{0} (doubt {1} of {2})", baseName(uri), at + 1, doubts.length),
-      ...lines.map((line) => `${line + 1}: ${ellipsise(written[line] ?? "", quotedLengthMax)}`),
-    ].join("\n");
-    const offered = [...choices].flatMap(([title, edits]) => (edits.length > 0 ? title : []));
-    const edits = choices.get(
-      (await vscode.window.showWarningMessage(reason, { modal: true, detail }, ...offered)) ?? "",
-    );
-    if (!edits) return false;
-    // A line that has changed meanwhile is left alone, and the next attempt asks about it again.
-    const answered = (line: string, number: number): string =>
-      edits.find((edit) => edit.line === number && edit.before === line)?.after ?? line;
-    const change = (source: string): string =>
-      keepingLineEndings(source, (text) => text.split("\n").map(answered).join("\n"));
-    // The text is already in the group's file, so the gate against new private text must let it pass.
-    await applyChanges(
-      vscode.Uri.joinPath(uri, ".."),
-      [{ name: baseName(uri), change }],
-      change(document.getText()).replaceAll("\r", ""),
-    );
   }
+  const [makePrivate, declarePublic] = [vscode.l10n.t("Make private"), vscode.l10n.t("This is public")];
+  const moveAll = vscode.l10n.t("Move All Private Text");
+  const isSame = answers.private?.text === answers.public?.text;
+  const detail = [
+    vscode.l10n.t("{0} ({1} left)", baseName(uri), formatCount(doubts.length, "doubt")),
+    answers.private &&
+      (isSame ? "" : `${vscode.l10n.t("“{0}” moves this:", makePrivate)}\n`) + quote(answers.private.text),
+    answers.public &&
+      !isSame &&
+      `${vscode.l10n.t("“{0}” answers only this:", declarePublic)}\n${quote(answers.public.text)}`,
+  ];
+  const movable = doubts.filter(({ isMovable }) => isMovable).length;
+  const offered = [
+    ...(answers.private ? [makePrivate] : []),
+    ...(answers.public ? [declarePublic] : []),
+    ...(movable > Number(answers.private !== undefined) ? [moveAll] : []),
+  ];
+  const choice = await vscode.window.showWarningMessage(
+    reason,
+    { modal: true, detail: detail.filter(Boolean).join("\n\n") },
+    ...offered,
+  );
+  if (choice === undefined) return false;
+  if (choice === moveAll) {
+    await moveFromSeasons(services, seasons);
+    return true;
+  }
+  (choice === makePrivate ? answers.private : answers.public)?.write();
+  await services.library.refresh();
   return true;
 }

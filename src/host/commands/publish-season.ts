@@ -101,7 +101,14 @@ async function writeSite(services: FeatureServices, job: Job): Promise<void> {
   }).catch(async (error: unknown) => {
     const doubts = isScripted ? [] : doubtsIn(error);
     if (doubts.length === 0) return showFailure(services, error);
-    if (await settleDoubts(doubts)) await writeSite(services, job);
+    if (
+      await settleDoubts(
+        services,
+        doubts,
+        ownFolders({ seasons }).map((path) => vscode.Uri.file(path)),
+      )
+    )
+      await writeSite(services, job);
     else tell(vscode.l10n.t("The website was not written, because some of its text may be private."));
   });
   if (!publication) return;
@@ -326,7 +333,7 @@ async function preview({ context }: FeatureServices, { publisher, out }: Publish
 }
 
 /** Omits the built-in seasons: they are not in the repository, and the CLI publishes them when given no folder. */
-const ownFolders = ({ seasons }: Published): readonly string[] =>
+const ownFolders = ({ seasons }: Pick<Published, "seasons">): readonly string[] =>
   seasons.filter(({ origin }) => origin === "workspace").map(pathOf);
 
 async function addWorkflow(published: Published): Promise<void> {

@@ -2,6 +2,7 @@
 import * as vscode from "vscode";
 import { type Idea, ideasFileName, mergeIdeas } from "../../reading/ideas/idea";
 import type { IdeasFile } from "../../reading/ideas/read-ideas";
+import { movedTextFileOf } from "../../reading/publishing/audience";
 import { decodeText } from "../../reading/decode-text";
 import { toDiagnostic } from "../platform/diagnostic";
 import { lazy } from "../platform/lazy";
@@ -19,17 +20,23 @@ export class IdeaLibrary {
 
   /** A group's file is small and read on each call, so that an edit applies to the next paper that is opened. */
   all(): Promise<readonly Idea[]> {
-    return this.#read((source) => source);
+    return this.#read(async (root) => {
+      const { withMovedText } = await lazy.typesetting();
+      return withMovedText(await readCatalogue(root), await readCatalogue(root, movedTextFileOf(ideasFileName)));
+    });
   }
 
-  /** Returns the ideas as a website would publish them. */
-  async withoutPrivateText(): Promise<readonly Idea[]> {
-    return this.#read((await lazy.typesetting()).withoutPrivateFields);
+  /** Returns the ideas that may go to a model. A group's file goes whole or not at all. */
+  withoutPrivateText(): Promise<readonly Idea[]> {
+    return this.#read(async (root) => {
+      const source = await readCatalogue(root);
+      return (await lazy.typesetting()).doubtsInYaml(source).length === 0 ? source : "";
+    });
   }
 
-  async #read(filter: (source: string) => string): Promise<readonly Idea[]> {
+  async #read(textIn: (root: vscode.Uri) => Promise<string>): Promise<readonly Idea[]> {
     const folders = vscode.workspace.workspaceFolders ?? [];
-    const own = await Promise.all(folders.map(async ({ uri }) => this.check(filter(await readCatalogue(uri)))));
+    const own = await Promise.all(folders.map(async ({ uri }) => this.check(await textIn(uri))));
     return mergeIdeas([await this.#readBuiltIn(), ...own].map(({ ideas }) => ideas));
   }
 
@@ -48,8 +55,8 @@ export class IdeaLibrary {
   }
 }
 
-const readCatalogue = async (root: vscode.Uri): Promise<string> =>
-  vscode.workspace.fs.readFile(vscode.Uri.joinPath(root, "sessions", ideasFileName)).then(decodeText, () => "");
+const readCatalogue = async (root: vscode.Uri, name = ideasFileName): Promise<string> =>
+  vscode.workspace.fs.readFile(vscode.Uri.joinPath(root, "sessions", name)).then(decodeText, () => "");
 
 /** Checks a catalogue while it is open. */
 export function registerIdeaDiagnostics(ideas: IdeaLibrary): vscode.Disposable {

@@ -1,7 +1,7 @@
 // Loads the built-in seasons and the workspace's sessions/<season>/*.md, including unsaved edits. Loads on first use,
 // and caches the result until a file or an open document changes.
 import * as vscode from "vscode";
-import { detailsFile, membersOnlyFolder } from "../../reading/publishing/audience";
+import { detailsFile, ignoredFolders, isMembersOnly, membersOnlyFolder } from "../../reading/publishing/audience";
 import { getOrInsert } from "../../base/maps";
 import { isExercise } from "../../labs/exercises";
 import { withDraftsAdopted } from "../platform/atomic-write";
@@ -50,7 +50,10 @@ export class SessionLibrary implements vscode.Disposable {
   readonly onDidRead = this.#loaded.event;
   /** Like `onDidRead`, but does not fire for the first load. */
   readonly onDidChange = this.#changed.event;
-  readonly #subscriptions: vscode.Disposable[] = [this.#loaded, this.#changed];
+  readonly #ignoredFileRead = new vscode.EventEmitter<{ readonly uri: vscode.Uri; readonly source: string }>();
+  /** Fires for each file of a members-only folder, at every load. Git ignores these, so they have no other backup. */
+  readonly onDidReadIgnoredFile = this.#ignoredFileRead.event;
+  readonly #subscriptions: vscode.Disposable[] = [this.#loaded, this.#changed, this.#ignoredFileRead];
   readonly ideas = new IdeaLibrary(this);
   #latestLoad: Promise<Snapshot> | undefined;
   /** The last published snapshot. It is reused if a reload finds no change, so that derived data stays valid. */
@@ -197,8 +200,8 @@ export class SessionLibrary implements vscode.Disposable {
       this.#readPreparsed(),
     ]);
     // The cache key includes the workspace's simulations, because sessions' links are validated against them.
-    const texts = sources.map(({ folder, season, files, details }) =>
-      JSON.stringify([labIndex.workspace, folder.uri.toString(), season, files, details]),
+    const texts = sources.map(({ folder, season, files }) =>
+      JSON.stringify([labIndex.workspace, folder.uri.toString(), season, files]),
     );
     let published = this.#published?.seasons;
     if (published && texts.join() === [...published.byInput.keys()].join()) return published;
@@ -280,12 +283,18 @@ export class SessionLibrary implements vscode.Disposable {
     );
     const files = all.flatMap(({ fileName, source }) =>
       source !== undefined &&
-      (isQuestionFile({ fileName }) || isRemarksFile({ fileName }) || isSessionFile(fileName, source, folder.hasSeason))
+      (isMembersOnly(fileName) ||
+        isQuestionFile({ fileName }) ||
+        isRemarksFile({ fileName }) ||
+        isSessionFile(fileName, source, folder.hasSeason))
         ? [{ fileName, source }]
         : [],
     );
-    const details = folder.hasDetails ? await readFile(detailsFile) : undefined;
-    return files.every(isRemarksFile) && season === undefined ? undefined : { folder, season, files, details };
+    for (const { fileName, source } of files)
+      if (isMembersOnly(fileName) && !open.has(String(vscode.Uri.joinPath(folder.uri, fileName))))
+        this.#ignoredFileRead.fire({ uri: vscode.Uri.joinPath(folder.uri, fileName), source });
+    const isEmpty = season === undefined && files.every((file) => isRemarksFile(file) || isMembersOnly(file.fileName));
+    return isEmpty ? undefined : { folder, season, files };
   }
 
   #readPreparsed(): Promise<string | undefined> {
@@ -323,13 +332,8 @@ function parse(
   { typesetting, labIndex }: SeasonContext,
   preparsed?: PreparsedLookup,
 ): ParsedSeason {
-  const details = typesetting.parseDetails(source.details);
-  const shown = (name: string, text: string): string => typesetting.showingDetails(text, details?.[name]);
-  const files = source.files.map((file) => ({ ...file, source: shown(file.fileName, file.source) }));
-  const season = source.season && shown("season.md", source.season);
-  const parsed = typesetting.readSeason(season, source.folder.name, files, labIndex, preparsed);
-  const damage = { line: 0, message: typesetting.damagedDetails, severity: "warning" } as const;
-  return details ? typesetting.withStoredCalls(parsed, details) : { ...parsed, problems: [...parsed.problems, damage] };
+  const { season, folder, files } = source;
+  return typesetting.readSeason(season, folder.name, files, labIndex, preparsed, folder.origin === "built-in");
 }
 
 function entryOf({ folder }: SeasonSource, parsed: ParsedSeason, context: SeasonContext): SeasonEntry {
@@ -366,15 +370,12 @@ interface SeasonFolder {
   readonly origin: SessionOrigin;
   readonly names: readonly string[];
   readonly hasSeason: boolean;
-  readonly hasDetails?: boolean;
 }
 
 interface SeasonSource {
   readonly folder: SeasonFolder;
   readonly season: string | undefined;
   readonly files: readonly SessionFile[];
-  /** The text of the ignored file with the season's calls, if this member has it. */
-  readonly details: string | undefined;
 }
 
 function builtInFolders(extensionUri: vscode.Uri): readonly SeasonFolder[] {
@@ -399,18 +400,19 @@ async function seasonFoldersIn(projects: readonly vscode.Uri[]): Promise<readonl
   return Promise.all(
     folders.flat().map(async ({ name, uri }) => {
       const entries = await listFiles(uri);
+      const inner = [
+        ...[questionsFolder, remarksFolder].filter((each) => entries.includes(each)).map((each) => `${each}/`),
+        ...(entries.includes(membersOnlyFolder) ? ignoredFolders : []),
+      ];
       const nested = await Promise.all(
-        [questionsFolder, remarksFolder]
-          .filter((inner) => entries.includes(inner))
-          .map(async (inner) => (await listFiles(vscode.Uri.joinPath(uri, inner))).map((file) => `${inner}/${file}`)),
+        inner.map(async (path) =>
+          (await listFiles(vscode.Uri.joinPath(uri, path.slice(0, -1)))).map((file) => path + file),
+        ),
       );
-      const names = [...entries, ...nested.flat()].filter((file) => /\.md$/i.test(file));
+      const names = [...entries, ...nested.flat()].filter((file) => /\.md$/i.test(file) || file === detailsFile);
       const hasSeason = names.includes("season.md");
       const sessions = names.filter((file) => file !== "season.md").toSorted();
-      const hasDetails =
-        entries.includes(membersOnlyFolder) &&
-        (await listFiles(vscode.Uri.joinPath(uri, membersOnlyFolder))).some((file) => detailsFile.endsWith(`/${file}`));
-      return { uri, name, origin: "workspace" as const, names: sessions, hasSeason, hasDetails };
+      return { uri, name, origin: "workspace" as const, names: sessions, hasSeason };
     }),
   );
 }

@@ -2,9 +2,7 @@
 import * as vscode from "vscode";
 import { describeSaveError } from "../../base/save-error";
 import { joinList } from "../../base/text";
-import { outputTexts } from "../../reading/last-check/file-text";
-import { type LastCheck, refuseLeaks } from "../../reading/last-check/refuse-leaks";
-import { baseName, exists } from "../platform/files";
+import { exists } from "../platform/files";
 import { isInGroupFolder, type Outgoing, passGate, writeWhole } from "../platform/group-gate";
 import type { SessionEntry } from "./catalogue";
 import { homeSetting } from "./note-folders";
@@ -25,8 +23,6 @@ interface Export {
   readonly to?: vscode.Uri | undefined;
   /** Returns the files for the chosen location, the main one first. */
   readonly render: (target: vscode.Uri) => readonly ExportFile[] | Promise<readonly ExportFile[]>;
-  /** Called after `render`. Omitted only if the export holds no text of a season or of the reader's notes. */
-  readonly check?: () => Promise<LastCheck>;
 }
 
 /** Returns the main file, or undefined if the user cancels. Rejects with a message for the user. */
@@ -37,7 +33,6 @@ export async function saveExport({
   isPersonal,
   to,
   render,
-  check,
 }: Export): Promise<vscode.Uri | undefined> {
   const folder = await defaultExportFolder(isPersonal);
   const options = {
@@ -48,7 +43,6 @@ export async function saveExport({
   const target = to ?? (await vscode.window.showSaveDialog(options));
   if (!target) return undefined;
   const files = await render(target);
-  if (check) refuseLeaks(outputTexts(files.map(({ uri, content }) => [baseName(uri), content])), await check());
   for (const { uri, content } of files) await passGate(uri, { content, isPersonal });
   if (!(await mayReplace(files.map(({ uri }) => uri).filter((uri) => String(uri) !== String(target)))))
     return undefined;

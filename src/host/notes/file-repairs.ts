@@ -18,7 +18,7 @@ import type { NoteChange } from "../../reading/notes/note-change";
 import { type NoteFileContents, readNotes, reasonNotToWrite, summaryIn, titleOf } from "../../reading/notes/notes";
 import { parseNotesFile } from "../../reading/notes/notes-file";
 import { withCoverAsTag } from "../../reading/publishing/privacy";
-import { isPrivateNotesFile } from "../../reading/publishing/private-files";
+import { isPrivateFile } from "../../reading/publishing/private-files";
 import type { SessionEntry } from "../library/catalogue";
 import type { NoteFolder } from "../library/note-folders";
 import { type NoteFiles, noteFilesFor } from "../library/note-locations";
@@ -82,7 +82,7 @@ export class FileRepairs {
         vscode.l10n.t("“{0}” is another notes file. To use it anyway, delete its “idsrg” property.", baseName(chosen)),
       );
     const mayBeExposed = this.#store.index.accessOfFolder(folder) !== "personal";
-    if (mayBeExposed && isPrivateNotesFile(content))
+    if (mayBeExposed && isPrivateFile(content))
       throw new Error(vscode.l10n.t("“{0}” is private, so it cannot go in the group's folder.", baseName(chosen)));
     const { anchors } = files;
     if (file !== chosen && mayBeExposed) {

@@ -2,7 +2,6 @@
 // can see its repository, so it takes nothing personal and no new line tagged #private.
 import * as vscode from "vscode";
 import { errorWithRemedy } from "../../base/save-error";
-import { innerFolders } from "../../reading/last-check/season-files";
 import { findFrontMatter } from "../../reading/markdown/front-matter";
 import { hasPrivateTag, newPrivateLineTest } from "../../reading/publishing/privacy";
 import { replaceWhole } from "./atomic-write";
@@ -58,7 +57,7 @@ function objectionTo({ content, known = "", isPersonal }: Outgoing): string | un
   );
 }
 
-const seasonFile = new RegExp(String.raw`/sessions/[^/]+/(?:(?:${innerFolders.join("|")})/)?[^/]+\.md$`, "i");
+const seasonFile = /\/sessions\/[^/]+\/(?:questions\/|remarks\/)?[^/]+\.md$/i;
 
 /**
  * Whether a path is one of a season's files, or lies in an open folder that has a season. A home directory does not

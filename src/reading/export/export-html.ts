@@ -1,6 +1,5 @@
 // Exports a session as one self-contained HTML file, with inline figures and no scripts, for light, dark and print.
 import { htmlAttributes, escapeHtml } from "../markdown/escape";
-import { withoutOtherFilesHeadings } from "../publishing/heading-links";
 import type { Public, PublicSeason } from "../publishing/privacy";
 import { isSafeSvg, type ExportContent } from "../render/printable";
 import { renderPage } from "../page/page";
@@ -20,8 +19,7 @@ export function renderHtmlExport(
   { content, css, locale }: HtmlExportOptions,
 ): string {
   const harmless = { ...content, pictures: content.pictures.filter(({ svg }) => isSafeSvg(svg)) };
-  const shown = { ...session, body: withoutOtherFilesHeadings(session.body) };
-  const page = renderPage(season, shown, [], registry, { locale, paper: harmless });
+  const page = renderPage(season, session, [], registry, { locale, paper: harmless });
   return `<!DOCTYPE html>
 <html${htmlAttributes({ lang: "en" })}>
 <head>

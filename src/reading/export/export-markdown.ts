@@ -6,7 +6,6 @@ import { lineBreaksIn, readInlines, writeLink } from "../markdown/inline-model";
 import { replaceSpans, sliceOf } from "../markdown/spans";
 import { formatPlainCitation } from "../model/citation";
 import { withoutSyntaxComments } from "../publishing/comments";
-import { withoutOtherFilesHeadings } from "../publishing/heading-links";
 import type { Public, PublicSeason } from "../publishing/privacy";
 import { noteMarkdown } from "../render/exported-notes";
 import { isLabFence, readEmbed } from "../markdown/lab-embed";
@@ -63,7 +62,7 @@ export function renderMarkdownExport(
     renderBody(season, session, { ...options, context, below }),
     ...(unplaced.length === 0 ? [] : ["## My notes", ...unplaced.map(renderNote)]),
   ];
-  return withoutOtherFilesHeadings(`${parts.filter((part) => part !== "").join("\n\n")}\n`);
+  return `${parts.filter((part) => part !== "").join("\n\n")}\n`;
 }
 
 function renderHeader(season: Season, session: Session, locale: string): string {

@@ -277,16 +277,8 @@ export function placeInSeason({ number, closing }: Pick<Session, "number" | "clo
   return number < 1 ? undefined : `Session ${number}`;
 }
 
-/** What is private in one file of a season, and so withheld from the others too. */
-export interface SeasonSecrets {
-  /** The private questions, even those in faulty files. */
-  readonly points: readonly Pick<DiscussionPoint, "id" | "text">[];
-  /** The keys of the private headings and passages that links name. */
-  readonly headings: readonly string[];
-}
-
 export interface Session {
-  /** The session without its private text, if it has any. Read it through `publicSession`. */
+  /** What may go out, if that is less than its owner sees. Read it through `publicSession`. */
   readonly publicVersion?: Session;
   /** What keeps its files from going out. Its public version then has none of its own prose. */
   readonly doubts?: readonly FileDoubt[];
@@ -294,8 +286,6 @@ export interface Session {
   readonly hasMinutesFile?: true;
   /** Set if the whole file is private. Its public version is then blank. */
   readonly isPrivate?: true;
-  /** Set only beside a public version, which lacks it. Read its points through `privatePoints`. */
-  readonly seasonSecrets?: SeasonSecrets;
   readonly fileName: string;
   readonly id: string;
   readonly number: number;

@@ -3,7 +3,7 @@ import { memoize } from "../../base/maps";
 import { lettersAndDigits } from "../../base/text";
 import type { Note } from "../model/note";
 import { hasPrivateTag, isPrivateReading, privatePoints, withoutPrivateTags } from "../publishing/privacy";
-import { publicText } from "../publishing/private-text";
+import { withoutComments } from "../publishing/comments";
 import type { Scene } from "../model/scene";
 import type { Session } from "../model/session";
 import { outlineOf } from "./outline";
@@ -83,7 +83,7 @@ export function answersPrivateStep({ answers }: Pick<Note, "answers">, session: 
 /** A question that has only lost a comment is still published. */
 function withQuestionFlags(step: PathStep, shown: Session): PathStep {
   if (step.part !== "check" || step.isBorrowed || step.standard) return step;
-  const words = lettersAndDigits(publicText(step.ask));
+  const words = lettersAndDigits(withoutComments(step.ask));
   const published = shown.check?.find(({ ask }) => lettersAndDigits(ask) === words);
   const evidence = step.evidence && flagIf(!published?.evidence, step.evidence);
   return flagIf(!published, { ...step, evidence });

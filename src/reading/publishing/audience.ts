@@ -24,8 +24,16 @@ export const membersOnlyFolder = "members-only";
 /** The calls and the sheet's extra columns of a public season, within its folder. */
 export const detailsFile = `${membersOnlyFolder}/details.yaml`;
 
+export const isMembersOnly = (fileName: string): boolean => fileName.startsWith(`${membersOnlyFolder}/`);
+
+/** The folders, within a season's own, that hold the Markdown which Git ignores. */
+export const ignoredFolders = ["", "questions/", "remarks/", "minutes/"].map(
+  (inner) => `${membersOnlyFolder}/${inner}`,
+);
+
 /** Returns where the private text of one of a season's files is stored. Both paths start at the season's folder. */
-export const movedTextFileOf = (fileName: string): string => `${membersOnlyFolder}/${fileName}`;
+export const movedTextFileOf = (fileName: string): string =>
+  isMembersOnly(fileName) ? fileName.replace(/md$/i, "private.md") : `${membersOnlyFolder}/${fileName}`;
 
 /** Returns where a session's minutes are stored while its season does not publish them. */
 export const minutesFileOf = (fileName: string): string => `${membersOnlyFolder}/minutes/${fileName}`;

@@ -6,7 +6,6 @@ import { readCodeSpans } from "../markdown/inline-model";
 import { diagramComment, isDiagram } from "../markdown/shading-plugin";
 import { lineOffsets, type Span } from "../markdown/spans";
 import type { Citation } from "../model/note";
-import { endOfRangeAt, withoutRangeMarks } from "./private-ranges";
 
 export interface Comment extends Span {
   readonly opening: string;
@@ -17,6 +16,9 @@ export interface Comment extends Span {
    */
   readonly overruns: number | undefined;
 }
+
+/** Returns the offset at which the comment that opens at `from` ends, if that is not its first closing mark. */
+type CommentEnd = (markdown: string, from: number) => number | undefined;
 
 export const mayHaveComment = (markdown: string): boolean =>
   [...commentMarks.keys()].some((mark) => markdown.includes(mark));
@@ -38,9 +40,9 @@ const isCode = (block: Block): boolean =>
 
 /**
  * The lines of `markdown` must end in "\n". Marks that are escaped or in code open no comment, but an indented
- * block that is a single "%%" comment is one. So are a diagram's comment, and a range between two marking comments.
+ * block that is a single "%%" comment is one. So is a diagram's comment.
  */
-export function findComments(markdown: string, blocks?: readonly Block[]): readonly Comment[] {
+export function findComments(markdown: string, blocks?: readonly Block[], endAt?: CommentEnd): readonly Comment[] {
   if (!mayHaveComment(markdown)) return [];
   const offsets = lineOffsets(markdown.split("\n"));
   const offsetOf = (line: number): number => offsets[line] ?? markdown.length;
@@ -76,7 +78,7 @@ export function findComments(markdown: string, blocks?: readonly Block[]): reado
           });
     } else if (closing !== undefined) {
       const at = markdown.indexOf(closing, marks.lastIndex);
-      const end = endOfRangeAt(markdown, from) ?? (at < 0 ? Infinity : at + closing.length);
+      const end = endAt?.(markdown, from) ?? (at < 0 ? Infinity : at + closing.length);
       marks.lastIndex = Math.min(end, markdown.length);
       const to = marks.lastIndex;
       const overruns = isInLeaf && to > offsetOf(leaf.end) ? offsetOf(leaf.end) : undefined;
@@ -89,7 +91,7 @@ export function findComments(markdown: string, blocks?: readonly Block[]): reado
 /** Returns what the comments say, without their marks. */
 export const commentTexts = (markdown: string): string[] =>
   findComments(markdown)
-    .map(({ from, to }) => withoutCommentMarks(withoutRangeMarks(markdown.slice(from, to))).trim())
+    .map(({ from, to }) => withoutCommentMarks(markdown.slice(from, to)).trim())
     .filter(Boolean);
 
 export const withoutCommentMarks = (markdown: string): string => markdown.replace(/<!--|-->|%%/g, "");
@@ -118,17 +120,15 @@ const withoutSpans = (text: string, removed: readonly Span[]): string =>
     .map(({ from, to }) => text.slice(from, to))
     .join("");
 
-/** Such a comment must be removed first, so that the rest parses as it was meant. */
-const firstOverrunningComment = (markdown: string): Comment | undefined =>
-  findComments(markdown).find(({ overruns }) => overruns !== undefined);
-
-export function withoutComments(markdown: string): string {
+export function withoutComments(markdown: string, endAt?: CommentEnd): string {
   if (!mayHaveComment(markdown)) return markdown;
   const original = markdown.replace(/\r\n?/g, "\n");
   let text = original;
-  for (let first = firstOverrunningComment(text); first; first = firstOverrunningComment(text))
-    text = withoutSpans(text, [first]);
-  const result = withoutSpans(text, findComments(text));
+  // A comment that overruns its block must be removed first, so that the rest parses as it was meant.
+  const firstOverrun = (): Comment | undefined =>
+    findComments(text, undefined, endAt).find(({ overruns }) => overruns !== undefined);
+  for (let first = firstOverrun(); first; first = firstOverrun()) text = withoutSpans(text, [first]);
+  const result = withoutSpans(text, findComments(text, undefined, endAt));
   return result === original ? markdown : result;
 }
 

@@ -19,6 +19,8 @@ export interface GateRules {
   /** If present, any contact detail but these is a doubt. */
   readonly contacts?: readonly string[] | undefined;
   readonly withholdsMinutes?: boolean;
+  /** Set for a website. Members may see the calls in the lines that an import has kept. */
+  readonly checksImportedLines?: boolean;
   /** From `taggedLinesIn`. */
   readonly taggedLines?: ReadonlySet<string>;
 }
@@ -54,7 +56,7 @@ interface Line {
 }
 
 /** A listing cannot hold the answer, so it takes the one on the line above it. */
-function markdownLines(source: string): readonly Line[] {
+function markdownLines(source: string, checksImportedLines = false): readonly Line[] {
   const { bodyOffset = 0, bodyLine = 0 } = findFrontMatter(source) ?? {};
   const body = source.slice(bodyOffset);
   const lines = splitIntoLines(source);
@@ -65,22 +67,28 @@ function markdownLines(source: string): readonly Line[] {
   );
   const code = new Set<number>();
   const answered = new Set<number>();
+  const imported = new Set<number>();
   for (const block of allBlocks(blocks ?? [])) {
     if (block.kind !== "fence" && block.kind !== "formula") continue;
     const isAnswered = lines[bodyLine + block.start - 1]?.replace(/^[\s>]*/, "") === publicComment;
     for (const at of linesOfBlock(block).map((line) => bodyLine + line)) {
       const line = lines[at] ?? "";
       if (isAnswered) answered.add(at);
-      if (block.kind === "formula") prose[at] = line.replace(/(?<!\\)%(?=\s*\w)/, "%%");
+      if (block.kind === "fence" && block.info === "page" && !checksImportedLines) imported.add(at);
+      if (block.kind !== "fence") prose[at] = line.replace(/(?<!\\)%(?=\s*\w)/, "%%");
       else if (proseFence.test(block.info)) prose[at] = line;
       else if (isDiagram(block.info)) prose[at] = /(?<!\})%%(?!\{)/.test(line) ? "%%" : "";
       else code.add(at);
     }
   }
+  const placeOf = (text: string, at: number): Line["place"] => {
+    if (at < bodyLine) return fields[at] === text ? "field" : "location";
+    return code.has(at) ? "code" : imported.has(at) ? "location" : "text";
+  };
   return lines.map((text, at) => ({
     text,
     prose: prose[at] ?? "",
-    place: code.has(at) ? "code" : at >= bodyLine ? "text" : fields[at] === text ? "field" : "location",
+    place: placeOf(text, at),
     isAnswered: answered.has(at) || text.search(publicMark) >= 0,
   }));
 }
@@ -103,12 +111,16 @@ function doubtAbout({ text, prose, place, isAnswered }: Line, rules: GateRules):
 }
 
 export function findDoubts(text: string, rules: GateRules = {}): readonly LineDoubt[] {
-  const lines = rules.isPlain ? splitIntoLines(text).map(plainLine) : markdownLines(text);
+  const lines = rules.isPlain ? splitIntoLines(text).map(plainLine) : markdownLines(text, rules.checksImportedLines);
   return lines.flatMap((each, line) => {
     const kind = doubtAbout(each, rules);
     return kind === undefined ? [] : { line, kind };
   });
 }
+
+/** Reads a YAML file as if it were front matter. */
+export const doubtsInYaml = (yaml: string): readonly LineDoubt[] =>
+  findDoubts(`---\n${yaml.replace(/^---/gm, "")}\n---\n`).map(({ line, kind }) => ({ line: line - 1, kind }));
 
 export const passesGate = (text: string, rules?: GateRules): boolean => findDoubts(text, rules).length === 0;
 

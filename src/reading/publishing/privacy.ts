@@ -1,5 +1,5 @@
 // What marks text as private, and the type of what may leave the reader's device. This module needs no parser, so pages
-// can use it. `private-blocks.ts` decides how far a mark reaches.
+// can use it.
 import { memoize } from "../../base/maps";
 import { lettersAndDigits } from "../../base/text";
 import type { Note } from "../model/note";
@@ -51,15 +51,8 @@ export const publicSession = (session: Session): Public<Session> =>
 const lackingIn = <T extends { readonly id: string }>(shown: readonly T[], written: readonly T[]): readonly T[] =>
   written.filter(({ id }) => !shown.some((each) => each.id === id));
 
-/** Returns the points of a session that `shown` lacks, or whose group it lacks, and its season's private questions. */
-export function privatePoints(
-  session: Session,
-  shown = session.publicVersion ?? session,
-): readonly Pick<DiscussionPoint, "id" | "text">[] {
-  const groups = lackingIn(shown.groups, session.groups).map(({ id }) => id);
-  const published = shown.points.filter(({ group }) => !groups.includes(group));
-  return [...lackingIn(published, session.points), ...(session.seasonSecrets?.points ?? [])];
-}
+export const privatePoints = (session: Session): readonly DiscussionPoint[] =>
+  lackingIn(publicSession(session).points, session.points);
 
 export const isPrivateReading = (session: Session, id: string | undefined): boolean =>
   lackingIn(publicSession(session).readings, session.readings).some((reading) => reading.id === id);

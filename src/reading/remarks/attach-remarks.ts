@@ -1,38 +1,21 @@
 // Gives each reading of a session the text of the remarks file that it names. The text is parsed only on demand.
 import { readLinks } from "../markdown/inline-model";
-import { hiddenStepsOf, publicRemarksText } from "./public-remarks";
 import { maxSourceLength } from "../markdown/yaml/front-matter";
-import type { Reading, SeasonSecrets, Session } from "../model/session";
+import type { Reading, Session } from "../model/session";
 import type { SessionFile } from "../session/session-file";
 
-/** The `withheld` files have a conflict copy that is more private. */
-export function withRemarks(
-  session: Session,
-  files: readonly SessionFile[],
-  secrets: SeasonSecrets,
-  withheld: ReadonlySet<SessionFile> = new Set(),
-): Session {
+export const remarksFileOf = ({ remarks }: Reading, files: readonly SessionFile[]): SessionFile | undefined =>
+  remarks && files.find(({ fileName }) => fileName.normalize() === remarks.path.normalize());
+
+export function withRemarks(session: Session, files: readonly SessionFile[]): Session {
   if (!session.readings.some(({ remarks }) => remarks)) return session;
-  const fileOf = ({ remarks }: Reading): SessionFile | undefined =>
-    files.find(({ fileName }) => fileName.normalize() === remarks?.path.normalize());
-  const withSource = (reading: Reading, source: string | undefined): Reading =>
-    reading.remarks && source !== undefined
+  const readings = session.readings.map((reading) => {
+    const source = remarksFileOf(reading, files)?.source;
+    return reading.remarks && source !== undefined
       ? { ...reading, remarks: { ...reading.remarks, source, labs: labsIn(source.slice(0, maxSourceLength)) } }
       : reading;
-  const readings = session.readings.map((reading) => withSource(reading, fileOf(reading)?.source));
-  const shown = session.publicVersion ?? session;
-  const publicReadings = shown.readings.map((reading) => {
-    const file = fileOf(reading);
-    return withSource(
-      reading,
-      file && !withheld.has(file)
-        ? publicRemarksText(file.source, hiddenStepsOf(reading, session), secrets)
-        : file && "",
-    );
   });
-  const isFiltered =
-    shown !== session || publicReadings.some(({ remarks }, at) => remarks?.source !== readings[at]?.remarks?.source);
-  return { ...session, readings, ...(isFiltered && { publicVersion: { ...shown, readings: publicReadings } }) };
+  return { ...session, readings };
 }
 
 /** Reads only the paragraphs that may name a simulation, because this runs whenever a season is loaded. */

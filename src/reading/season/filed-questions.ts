@@ -2,14 +2,11 @@
 // session's own file keeps its number.
 import { questionFilesOf, questionText } from "../meeting/question-files";
 import { membersGroup } from "../meeting/question-id";
-import { withoutPrivateParts } from "../publishing/private-fields";
 import { parseBody, withBody } from "../session/parse-body";
 import { type Problem, Problems } from "../model/problem";
-import { withPublicVersion } from "../session/public-version";
-import { questionsIn } from "./season-secrets";
 import type { SessionFile } from "../session/session-file";
 import { currentSections } from "../session/sections";
-import type { LabRegistry, ParsedSession, SeasonSecrets, Session } from "../model/session";
+import type { DiscussionPoint, LabRegistry, ParsedSession, Session } from "../model/session";
 
 /** Returns the heading that separates the questions from the session's last section, unless that is the discussion. */
 function headingFor(session: Session): readonly string[] {
@@ -20,32 +17,18 @@ function headingFor(session: Session): readonly string[] {
   return at < 0 ? ["## Discussion"] : at < anchors.length - 1 ? ["## More questions"] : [];
 }
 
-/** The `withheld` files are private as a whole, whatever they say. */
-export function withFiledQuestions(
-  parsed: ParsedSession,
-  files: readonly SessionFile[],
-  seasonSecrets: SeasonSecrets,
-  registry: LabRegistry,
-  withheld: ReadonlySet<SessionFile>,
-): ParsedSession {
-  const { session } = parsed;
-  const own = questionFilesOf(session, files);
-  const written = withQuestions(parsed, own, registry);
-  const { publicVersion, isPrivate } = session;
-  const redacted = own.map((file) => ({
-    ...file,
-    source: withheld.has(file) ? "" : withoutPrivateParts(file.source, seasonSecrets),
-  }));
-  const hasPrivateText = publicVersion !== undefined || redacted.some(({ source }, at) => source !== own[at]?.source);
-  if (own.length === 0 || isPrivate || !hasPrivateText) return written;
-  const { session: shown } = withQuestions({ session: publicVersion ?? session, problems: [] }, redacted, registry);
-  return { ...written, session: withPublicVersion({ ...written.session, seasonSecrets }, shown, registry) };
+function pointIn(file: SessionFile, registry: LabRegistry): DiscussionPoint | undefined {
+  const text = { body: questionText(file), bodyLine: 0, groups: undefined, paper: undefined };
+  return parseBody(text, registry, new Problems()).points[0];
 }
 
 /** Puts each follow-up below its parent. Those whose parent is in the session's own file come first, nearest to it. */
 function inThreads(files: readonly SessionFile[], registry: LabRegistry): readonly SessionFile[] {
   if (!files.some(({ source }) => source.includes("under="))) return files;
-  const questions = files.map((file) => ({ file, ...questionsIn(file, registry)[0] }));
+  const questions = files.map((file) => {
+    const { id, under } = pointIn(file, registry) ?? {};
+    return { file, id, under };
+  });
   const ordered = new Set<SessionFile>();
   const add = ({ file, id }: (typeof questions)[number]): void => {
     if (ordered.has(file)) return;
@@ -58,8 +41,13 @@ function inThreads(files: readonly SessionFile[], registry: LabRegistry): readon
 }
 
 /** A faulty question is left out with a warning, so that one member's file cannot hold up the season. */
-function withQuestions(parsed: ParsedSession, own: readonly SessionFile[], registry: LabRegistry): ParsedSession {
+export function withFiledQuestions(
+  parsed: ParsedSession,
+  files: readonly SessionFile[],
+  registry: LabRegistry,
+): ParsedSession {
   const { session } = parsed;
+  const own = questionFilesOf(session, files);
   if (own.length === 0) return parsed;
   const { paper } = session;
   const isDeclared = session.groups.some(({ id }) => id === membersGroup.id);

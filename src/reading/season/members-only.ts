@@ -114,6 +114,7 @@ export function showingDetails(text: string, details: FileDetails | undefined): 
 
 /** Gives members the calls that are kept out of Git. A field added to the text would shift the lines below it. */
 export function withStoredCalls(parsed: ParsedSeason, details: Details): ParsedSeason {
+  if (Object.keys(details).length === 0) return parsed;
   const restore = <Part extends Location & { readonly publicVersion?: Location }>(part: Part, name: string): Part => {
     const stored = details[name];
     if (stored === undefined) return part;

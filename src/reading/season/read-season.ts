@@ -1,11 +1,16 @@
 // Reads a season's file and its sessions, sorts them by number, and checks the links between them.
-import { addToGroup } from "../../base/maps";
+import { addToGroup, getOrInsert } from "../../base/maps";
 import { parseMarkdown } from "../render/markdown";
 import type { MarkdownContext } from "../render/markdown-context";
-import { isQuestionFile } from "../meeting/question-files";
-import { withoutPrivateParts } from "../publishing/private-fields";
-import { withoutTaggedSeasonText } from "../publishing/private-files";
-import { withRemarks } from "../remarks/attach-remarks";
+import { isQuestionFile, questionFilesOf } from "../meeting/question-files";
+import { endingInBlankLine } from "../lossless";
+import { detailsFile, isMembersOnly, mayPublish, minutesFileOf, movedTextFileOf } from "../publishing/audience";
+import { callTest } from "../publishing/calls";
+import { isPrivateFile } from "../publishing/private-files";
+import { doubtsIn, factsOf } from "./gated-files";
+import { damagedDetails, parseDetails, showingDetails, withStoredCalls } from "./members-only";
+import { withMovedText } from "./moved-text";
+import { remarksFileOf, withRemarks } from "../remarks/attach-remarks";
 import { isRemarksFile } from "../session/remarks-file";
 import { YamlFields } from "../markdown/yaml/fields";
 import { withFiledQuestions } from "./filed-questions";
@@ -20,7 +25,6 @@ import { sessionFileLinkPattern } from "../session/parse-links";
 import { parseSiteSettings } from "../session/site-settings";
 import type { SessionFile } from "../session/session-file";
 import { linkTargetIds, sessionIdLookup, type SessionIdLookup } from "../session/season-ids";
-import { seasonSecretsOf, withSeasonSecrets } from "./season-secrets";
 import type { LabRegistry, ParsedSession, Season, Session, NamedTimeZone } from "../model/session";
 import { parseBook, withBook } from "../session/season-book";
 import { findSeasonCopies, isMorePrivate, type SeasonCopy } from "./season-copies";
@@ -35,10 +39,24 @@ export interface ParsedSeason {
   readonly copies: readonly SeasonCopy[];
 }
 
+/** One version of a season's files, parsed. The sessions are keyed by file name. */
+interface Version {
+  readonly own: OwnSeason;
+  readonly sessions: ReadonlyMap<string, ParsedSession>;
+}
+
+const isSession = (file: SessionFile): boolean =>
+  file.fileName !== "season.md" && !isQuestionFile(file) && !isRemarksFile(file);
+
+const errorCount = ({ own, sessions }: Version): number =>
+  [own, ...sessions.values()].flatMap(({ problems }) => problems).filter(({ severity }) => severity === "error").length;
+
 /**
- * `found` are the session files, the members' questions and the remarks. `source` is season.md, or undefined if there
- * is none. A file that `preparsed` finds is not parsed again.
- * A file is withheld whole while another version of it is more private.
+ * `found` are the session files, the members' questions, the remarks, and any files of the members-only folder.
+ * `source` is season.md, or undefined if there is none. A file that `preparsed` finds is not parsed again.
+ *
+ * Each session is returned as its owner sees it, with the text that has been moved out of it. If that is not what may
+ * go out, it has a `publicVersion`. The problems are those of the files as they are stored.
  */
 export function readSeason(
   source: string | undefined,
@@ -46,45 +64,112 @@ export function readSeason(
   found: readonly SessionFile[],
   registry: LabRegistry,
   preparsed?: PreparsedLookup,
+  hasPassedGate = false,
 ): ParsedSeason {
-  const seasonFile = { fileName: "season.md", source: source ?? "" };
-  const copies = findSeasonCopies([seasonFile, ...found]);
-  const files = found.filter((file) => !copies.some(({ copy }) => copy === file));
-  const written = files
-    .filter((file) => !isQuestionFile(file) && !isRemarksFile(file))
-    .map((file) => ({ file, ...(preparsed?.(file) ?? parseSession(file.source, file.fileName, registry)) }));
-  const withheld = new Set(
-    [...copies, ...pairsWithOneId(written)].flatMap(({ copy, original }) =>
+  const ignored = (name: string): string | undefined => found.find(({ fileName }) => fileName === name)?.source;
+  const listed = [
+    ...(source === undefined ? [] : [{ fileName: "season.md", source }]),
+    ...found.filter(({ fileName }) => !isMembersOnly(fileName)),
+  ];
+  const copies = findSeasonCopies(source === undefined ? [{ fileName: "season.md", source: "" }, ...listed] : listed);
+  const files = listed.filter((file) => !copies.some(({ copy }) => copy === file));
+  const details = parseDetails(ignored(detailsFile));
+  const parses = new Map<string, ParsedSession>();
+  const parseFile = (file: SessionFile): ParsedSession =>
+    getOrInsert(
+      parses,
+      `${file.fileName}\n${file.source}`,
+      () => preparsed?.(file) ?? parseSession(file.source, file.fileName, registry),
+    );
+  /** `textOf` returns a file's text in this version, or undefined to omit the file. */
+  const parseVersion = (textOf: (file: SessionFile) => string | undefined): Version => {
+    const texts = files.flatMap((file) => {
+      const text = textOf(file);
+      const shown = text && showingDetails(text, details?.[file.fileName]);
+      return shown === undefined ? [] : shown === file.source ? file : { ...file, source: shown };
+    });
+    const own = parseSeason(texts.find(({ fileName }) => fileName === "season.md")?.source, folderName);
+    const sessions = texts.filter(isSession).map((file) => {
+      const { session, problems } = withFiledQuestions(parseFile(file), texts, registry);
+      const flag = minutesOf(file).length > 0 && { hasMinutesFile: true as const };
+      return [
+        file.fileName,
+        { session: { ...withBook(withRemarks(session, texts), own), ...flag }, problems },
+      ] as const;
+    });
+    return { own, sessions: new Map(sessions) };
+  };
+  const minutesOf = ({ fileName }: Pick<SessionFile, "fileName">): readonly SessionFile[] =>
+    found.filter((file) => file.fileName === minutesFileOf(fileName) && file.source.trim() !== "");
+  const joined = (text: string, minutes: readonly SessionFile[]): string =>
+    minutes.reduce((all, file) => endingInBlankLine(all) + file.source, text);
+  const stored = parseVersion((file) => joined(file.source, minutesOf(file)));
+
+  const movedFrom = ({ fileName }: Pick<SessionFile, "fileName">): string => ignored(movedTextFileOf(fileName)) ?? "";
+  const restored = (placesFields: boolean): Version =>
+    parseVersion((file) =>
+      joined(
+        withMovedText(file.source, movedFrom(file), placesFields),
+        minutesOf(file).map((each) => ({ ...each, source: withMovedText(each.source, movedFrom(each)) })),
+      ),
+    );
+  const inPlace = [...files, ...files.flatMap(minutesOf)].some(movedFrom) ? restored(true) : stored;
+  // A field may no longer fit, as when the planner has written it again.
+  const whole = errorCount(inPlace) > errorCount(stored) ? restored(false) : inPlace;
+
+  // A file is withheld whole while another version of it is more private.
+  const written = files.filter(isSession).flatMap((file) => {
+    const parsed = stored.sessions.get(file.fileName);
+    return parsed ? { ...parsed, file } : [];
+  });
+  const withheld = new Set([
+    ...[...copies, ...pairsWithOneId(written)].flatMap(({ copy, original }) =>
       isMorePrivate(copy, original) ? original : [],
     ),
-  );
-  const own = written.map((each) =>
-    withheld.has(each.file) ? { ...each, session: asPrivateSession(each.session, registry) } : each,
-  );
-  const secrets = seasonSecretsOf(
-    own.map(({ session }) => session),
-    found,
-    [seasonFile.source],
-    registry,
-  );
-  const redacted = withheld.has(seasonFile)
-    ? undefined
-    : source && withoutPrivateParts(withoutTaggedSeasonText(source), secrets);
-  const { problems, ...seasonFields } = {
-    ...parseSeason(source, folderName),
-    ...(redacted !== source && publicFieldsOf(redacted, folderName)),
+    ...files.filter((file) => (isQuestionFile(file) || isRemarksFile(file)) && isPrivateFile(file.source)),
+  ]);
+  const rules = { hasCall: mayPublish(stored.own, "call-links") ? () => false : callTest([], [], stored.own.ask) };
+  const gated = hasPassedGate ? [] : files.filter((file) => !withheld.has(file));
+  const doubts = gated.flatMap((file) => [file, ...minutesOf(file)]).flatMap((file) => doubtsIn(file, rules));
+  const doubtsAbout = (some: readonly SessionFile[]) =>
+    doubts.filter(({ file }) => some.some(({ fileName }) => fileName === file));
+  const filesOf = ({ fileName }: SessionFile): readonly SessionFile[] => {
+    const { session } = stored.sessions.get(fileName) ?? {};
+    return [
+      ...files.filter((file) => file.fileName === fileName),
+      ...minutesOf({ fileName }),
+      ...(session ? questionFilesOf(session, files) : []),
+      ...(session?.readings.flatMap((reading) => remarksFileOf(reading, files) ?? []) ?? []),
+    ];
   };
-  const all = own
-    .map(({ file, session, problems }) => ({
-      session: withSeasonSecrets(session, file.source, secrets, registry),
-      problems,
-    }))
-    .map((parsed) => withFiledQuestions(parsed, files, secrets, registry, withheld))
-    .map((parsed) => ({
-      ...parsed,
-      session: withRemarks(parsed.session, files.filter(isRemarksFile), secrets, withheld),
-    }))
-    .map((parsed) => ({ ...parsed, session: withBook(parsed.session, seasonFields) }))
+  const publicText = (file: SessionFile): string | undefined => {
+    if (withheld.has(file)) return isRemarksFile(file) ? "" : undefined;
+    const own = doubtsAbout(filesOf(file));
+    const minutes = minutesOf(file).filter((each) => doubtsAbout([each]).length === 0);
+    if (own.length === 0) return joined(file.source, minutes);
+    return isQuestionFile(file) || isRemarksFile(file) ? "" : joined(factsOf(file, own), minutes);
+  };
+  const shown = doubts.length + withheld.size === 0 ? stored : parseVersion(publicText);
+  const privacyOf = <Part>(parts: readonly SessionFile[], publicVersion: Part) => {
+    const own = doubtsAbout(parts);
+    const differs = own.length > 0 || parts.some((file) => withheld.has(file) || movedFrom(file) !== "");
+    return { ...(differs && { publicVersion }), ...(own.length > 0 && { doubts: own }) };
+  };
+
+  const seasonFiles = files.filter(({ fileName }) => fileName === "season.md");
+  const [ownFields, publicFields] = [withoutProblems(whole.own), withoutProblems(shown.own)];
+  const seasonFields = { ...ownFields, ...privacyOf(seasonFiles, publicFields) };
+  const damage = { line: 0, message: damagedDetails, severity: "warning" } as const;
+  const problems = [...stored.own.problems, ...(details ? [] : [damage])];
+  const all = written
+    .map(({ file, session: asStored, problems: own }) => {
+      const { session = asStored } = whole.sessions.get(file.fileName) ?? {};
+      const { session: publicVersion } = shown.sessions.get(file.fileName) ?? {};
+      if (!publicVersion || asStored.isPrivate) return { session: asPrivateSession(session, registry), problems: own };
+      const parts = [...filesOf(file), ...(stored.own.book ? seasonFiles : [])];
+      const { isPrivate: _, ...rest } = session;
+      return { session: { ...rest, ...privacyOf(parts, publicVersion) }, problems: own };
+    })
     .toSorted((a, b) => rankOf(a.session) - rankOf(b.session) || (a.session.fileName < b.session.fileName ? -1 : 1));
   const parsed = all.filter(({ session }) => !session.deleted);
   const deleted = all.flatMap(({ session }) => (session.deleted ? { id: session.id, fileName: session.fileName } : []));
@@ -95,14 +180,15 @@ export function readSeason(
     sessions: parsed.map(({ session }) => session),
     ...(deleted.length > 0 && { deleted }),
   };
-  const findSessionId = sessionIdLookup(season);
+  const asStored = (session: Session): Session => stored.sessions.get(session.fileName)?.session ?? session;
+  const findSessionId = sessionIdLookup({ ...season, sessions: season.sessions.map(asStored) });
   const sessions = parsed.map(({ session, problems: before }) => {
     const linkProblems = new Problems();
-    checkLinks(session, season, findSessionId, linkProblems);
+    checkLinks(asStored(session), season, findSessionId, linkProblems);
     checkSeasonMembership(session, season, linkProblems);
     return { session, problems: [...before, ...linkProblems.all()].toSorted((a, b) => a.line - b.line) };
   });
-  return { season, problems, sessions, copies };
+  return withStoredCalls({ season, problems, sessions, copies }, details ?? {});
 }
 
 /** Pairs the sessions that claim one id both ways, since either may be the original. */
@@ -167,10 +253,7 @@ const withoutSessions: MarkdownContext = {
 
 type OwnSeason = Omit<Season, "sessions"> & { readonly problems: readonly Problem[] };
 
-function publicFieldsOf(redacted: string | undefined, folderName: string): Pick<Season, "publicVersion"> {
-  const { problems: _, ...publicVersion } = parseSeason(redacted, folderName);
-  return { publicVersion };
-}
+const withoutProblems = ({ problems: _, ...fields }: OwnSeason): Omit<Season, "sessions"> => fields;
 
 function parseSeason(source: string | undefined, folderName: string): OwnSeason {
   const problems = new Problems();

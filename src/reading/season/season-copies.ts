@@ -16,12 +16,10 @@ import {
 import { splitIntoLines } from "../markdown/block-model";
 import { findFrontMatter, propertyIn } from "../markdown/front-matter";
 import { isQuestionFile } from "../meeting/question-files";
-import { publicRemarksText } from "../remarks/public-remarks";
 import { isRemarksFile } from "../session/remarks-file";
 import { pathInSeason } from "../model/destination";
-import { sharesMostLines, withholdsMore } from "../publishing/private-versions";
 import type { SessionFile } from "../session/session-file";
-import { withoutPrivateParts } from "../publishing/private-fields";
+import { hasNewMarks, sharesMostLines } from "../publishing/versions";
 import { isPrivateFile } from "../publishing/private-files";
 
 export interface SeasonCopy {
@@ -99,11 +97,9 @@ export function findSeasonCopies(files: readonly SessionFile[]): readonly Season
   return uniqueBy([...confirmed, ...marked], ({ copy }) => copy);
 }
 
-/** Whether one version of a file withholds anything that the `other` would publish. */
-export function isMorePrivate({ source }: Pick<SessionFile, "source">, other: SessionFile): boolean {
-  const redact = isRemarksFile(other) ? publicRemarksText : withoutPrivateParts;
-  return !isPrivateFile(other.source) && (isPrivateFile(source) || withholdsMore(source, other.source, redact));
-}
+/** Whether one version of a file marks anything that the `other` would publish. */
+export const isMorePrivate = ({ source }: Pick<SessionFile, "source">, other: SessionFile): boolean =>
+  !isPrivateFile(other.source) && (isPrivateFile(source) || hasNewMarks(source, other.source));
 
 /**
  * Returns the original with the lines that only its copy has. Their common ancestor is unknown, so this is undefined

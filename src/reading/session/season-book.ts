@@ -51,17 +51,14 @@ function fromBook(reading: Reading, book: Book): Reading {
   };
 }
 
-/** The session's public version gets the book from the season's, which lacks any private text. */
-export function withBook(session: Session, season: Pick<Season, "id" | "uid" | "book" | "publicVersion">): Session {
+export function withBook(session: Session, season: Pick<Season, "id" | "uid" | "book">): Session {
   const { book, id, uid } = season;
   if (!session.readings.some(chapterOf)) return session;
-  const shown = session.publicVersion ?? (season.publicVersion && session);
   return {
     ...session,
     readings: session.readings.map((reading) =>
       chapterOf(reading) ? { ...(book ? fromBook(reading, book) : reading), seasonId: uid || id } : reading,
     ),
-    ...(shown && { publicVersion: withBook(shown, season.publicVersion ?? season) }),
   };
 }
 

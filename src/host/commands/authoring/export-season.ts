@@ -5,11 +5,11 @@ import { withoutShownDetails } from "../../../reading/season/members-only";
 import { publicSeason, publicSession } from "../../../reading/publishing/privacy";
 import { withdrawnQuestions, withoutWithdrawnMinutes } from "../../../reading/minutes/withdrawn-minutes";
 import { withoutUnpublishedMinutes } from "../../../reading/publishing/public-minutes";
+import { refuseDoubts } from "../../../reading/publishing/gate";
 import { baseName } from "../../platform/files";
 import { calendar } from "../../../reading/schedule/calendar";
 import { writeGroupPage } from "../../../importer/write-page";
 import { workspaceFirst, type SeasonEntry } from "../../library/catalogue";
-import { seasonCheck } from "../../library/check-export";
 import { relativePath } from "../../../base/relative-path";
 import { stemOf } from "../../library/note-locations";
 import { GatheredNotes } from "../../notes/gathered-notes";
@@ -21,26 +21,23 @@ import { refuseIfPrivate, saveExport } from "../../library/save-export";
 export async function exportCalendar(services: FeatureServices, subject: unknown): Promise<void> {
   const season = await resolveOrPickSeason(services, subject, vscode.l10n.t("Select a season to export its calendar"));
   if (season === undefined) return;
+  refuseSeasonDoubts(season);
   const shown = publicSeason(season.season);
-  await saveCalendar(season, shown, shown.sessions, season.name, outputUriOf(subject));
+  await saveCalendar(shown, shown.sessions, season.name, outputUriOf(subject));
 }
 
 export async function addToCalendar(services: FeatureServices, subject: unknown): Promise<void> {
   const entry = (await resolveSession(services, subject)) ?? services.sessions.current;
   if (entry === undefined) throw new Error(vscode.l10n.t("Open the session first, or choose it in the Sessions view."));
   refuseIfPrivate(entry);
-  await saveCalendar(
-    entry,
-    publicSeason(entry.season),
-    [publicSession(entry.session)],
-    stemOf(entry),
-    outputUriOf(subject),
-  );
+  refuseDoubts(entry.session);
+  await saveCalendar(publicSeason(entry.season), [publicSession(entry.session)], stemOf(entry), outputUriOf(subject));
 }
 
 export async function exportPage(services: FeatureServices, subject: unknown): Promise<void> {
   const season = await resolveOrPickSeason(services, subject, vscode.l10n.t("Select a season to export its page"));
   if (season === undefined) return;
+  refuseSeasonDoubts(season);
   const folder = vscode.Uri.parse(season.folder, true);
   const gathered = new GatheredNotes(services.notes, services.library);
   const minuted = season.sessions.filter(({ session }) => withdrawnQuestions(session, []).length > 0);
@@ -57,15 +54,15 @@ export async function exportPage(services: FeatureServices, subject: unknown): P
     writeGroupPage(withoutUnpublishedMinutes({ ...shown, sessions }, Date.now()), (file) =>
       relativePath(uri.path, vscode.Uri.joinPath(folder, file).path),
     );
-  await save(season, page, `${season.name}.md`, { Markdown: ["md"] }, outputUriOf(subject));
+  await save(page, `${season.name}.md`, { Markdown: ["md"] }, outputUriOf(subject));
 }
+
+const refuseSeasonDoubts = ({ season }: SeasonEntry): void =>
+  refuseDoubts({ doubts: [season, ...season.sessions].flatMap(({ doubts = [] }) => doubts) });
 
 type CalendarOf = Parameters<typeof calendar>;
 
-type ExportedFolder = Pick<SeasonEntry, "origin" | "folder" | "season">;
-
 async function saveCalendar(
-  source: ExportedFolder,
   season: CalendarOf[0],
   sessions: CalendarOf[1],
   name: string,
@@ -76,18 +73,17 @@ async function saveCalendar(
     throw new Error(
       vscode.l10n.t("No session in this season has a date yet. Add a date, then export the calendar again."),
     );
-  await save(source, text, `${name}.ics`, { [vscode.l10n.t("Calendar")]: ["ics"] }, to);
+  await save(text, `${name}.ics`, { [vscode.l10n.t("Calendar")]: ["ics"] }, to);
 }
 
 async function save(
-  source: ExportedFolder,
   text: string | ((uri: vscode.Uri) => string),
   name: string,
   filters: Record<string, string[]>,
   to: vscode.Uri | undefined,
 ): Promise<void> {
   const render = (uri: vscode.Uri) => [{ uri, content: typeof text === "string" ? text : text(uri) }];
-  const uri = await saveExport({ name, filters, isPersonal: false, to, render, check: () => seasonCheck(source) });
+  const uri = await saveExport({ name, filters, isPersonal: false, to, render });
   if (uri === undefined) return;
   const open = vscode.l10n.t("Open");
   void vscode.window

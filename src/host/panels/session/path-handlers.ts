@@ -14,7 +14,6 @@ import type { RpcHandlers } from "../../../wire/rpc";
 import type { SessionEntry } from "../../library/catalogue";
 import { offerToOpen, stylesheet } from "./export-files";
 import { publicNotes } from "../../../reading/publishing/public-notes";
-import { sessionCheck } from "../../library/check-export";
 import { recallBefore } from "../../library/progress-recall";
 import { knownTextOf } from "../../library/known-text";
 import { refuseIfPrivate, saveExport } from "../../library/save-export";
@@ -70,7 +69,6 @@ async function exportBrief(
     filters: { HTML: ["html"], Markdown: ["md"] },
     isPersonal: true,
     render: async (uri) => [{ uri, content: await render(uri) }],
-    check: () => sessionCheck(entry, { notes: publicNotes(written, knownTextOf(entry)), written }),
   });
   if (saved) await offerToOpen(saved, isMarkdown(saved) ? "md" : "html");
 }

@@ -1,21 +1,28 @@
 // Finds what is private across a season's files, and withholds what a session says about it: the minutes on a private
 // question, and the words in a link to private text. A faulty file counts too, although it is left out.
 import { uniqueBy } from "../../base/maps";
-import { isQuestionFile, questionFilesOf, questionsFolder, questionText } from "../meeting/question-files";
-import { privateLinkKeys } from "../publishing/private-links";
-import { privatePoints, publicSession } from "../publishing/privacy";
-import { withoutPrivateParts } from "../publishing/private-fields";
-import { normalisedSource } from "../markdown/yaml/front-matter";
-import { parseBody } from "../session/parse-body";
-import { parseSession } from "../session/parse-session";
-import { Problems } from "../model/problem";
-import type { DiscussionPoint, LabRegistry, SeasonSecrets, Session } from "../model/session";
-import type { SessionFile } from "../session/session-file";
+import { isQuestionFile, questionFilesOf, questionsFolder, questionText } from "../../reading/meeting/question-files";
+import { privateLinkKeys } from "./private-links";
+import { publicSession } from "../../reading/publishing/privacy";
+import { isPrivateFile } from "./private-files";
+import { withoutPrivateParts } from "./private-fields";
+import { parseBody } from "../../reading/session/parse-body";
+import { parseSession } from "../../reading/session/parse-session";
+import { Problems } from "../../reading/model/problem";
+import type { DiscussionPoint, LabRegistry, Session } from "../../reading/model/session";
+import type { SessionFile } from "../../reading/session/session-file";
+
+export interface SeasonSecrets {
+  /** The private questions, even those in faulty files. */
+  readonly points: readonly Pick<DiscussionPoint, "id" | "text">[];
+  /** The keys of the private headings and passages that links name. */
+  readonly headings: readonly string[];
+}
 
 type Question = Pick<DiscussionPoint, "id" | "text" | "under"> & { readonly group?: string };
 
 /** A file without a point is known by its name and its first line of text. */
-export function questionsIn(file: SessionFile, registry: LabRegistry): readonly Question[] {
+function questionsIn(file: SessionFile, registry: LabRegistry): readonly Question[] {
   const body = questionText(file);
   const { points } = parseBody({ body, bodyLine: 0, groups: undefined, paper: undefined }, registry, new Problems());
   if (points.length > 0) return points;
@@ -77,17 +84,19 @@ export function seasonSecretsOf(
   return { points, headings: privateLinkKeys([...files.map(({ source }) => source), ...others], points) };
 }
 
-/** `source` is the session's own file. */
-export function withSeasonSecrets(
-  session: Session,
-  source: string,
-  seasonSecrets: SeasonSecrets,
-  registry: LabRegistry,
-): Session {
-  if (session.isPrivate || seasonSecrets.points.length + seasonSecrets.headings.length === 0) return session;
-  const text = normalisedSource(source, new Problems());
-  const redacted = withoutPrivateParts(text, seasonSecrets);
-  if (redacted === text) return session;
-  const publicVersion = publicSession(parseSession(redacted, session.fileName, registry).session);
-  return { ...session, seasonSecrets, publicVersion };
+/** Returns the points that a session's public version lacks, or whose group it lacks. */
+function privatePoints(session: Session): readonly Question[] {
+  const { points, groups } = publicSession(session);
+  const isHidden = (id: string): boolean =>
+    [session.groups, groups].map((all) => all.some((group) => group.id === id)).join() === "true,false";
+  return session.points.filter(({ id, group }) => isHidden(group) || !points.some((point) => point.id === id));
+}
+
+/** Parses a session, with what the filter leaves of it as its public version. */
+export function withOldPublicVersion({ fileName, source }: SessionFile, registry: LabRegistry): Session {
+  const { session } = parseSession(source, fileName, registry);
+  const shown = withoutPrivateParts(source);
+  if (shown === source || session.isPrivate) return session;
+  const { session: publicVersion } = parseSession(shown, fileName, registry);
+  return { ...session, publicVersion, ...(isPrivateFile(source) && { isPrivate: true }) };
 }

@@ -1,23 +1,22 @@
 // Removes the private parts of a remarks file. A remark is withheld whole, because its blocks make no sense apart:
 // without its cue, its text would be shown under the previous remark.
 import { lettersAndDigits } from "../../base/text";
-import { splitIntoLines } from "../markdown/block-model";
-import { parseMarkdown } from "../render/markdown";
-import { lineOffsets, type Span } from "../markdown/spans";
-import { withLineFeeds } from "../lossless";
-import { remarksSections, stepNamedBy } from "./remark-blocks";
-import { lineOf } from "../scenes/find-scenes";
-import { maxSourceLength } from "../markdown/yaml/front-matter";
-import type { FileProblem } from "../model/problem";
-import type { PlanStep, Reading, Session } from "../model/session";
-import { spansOutside, withoutComments } from "../publishing/comments";
-import { hasPrivateTag, publicSession, withoutPrivateTags } from "../publishing/privacy";
-import { withoutPrivateParts } from "../publishing/private-fields";
-import { isPrivateFile } from "../publishing/private-files";
-import { type AlsoWithheld, type Rules, withheldLines, withheldSpans } from "../publishing/private-text";
+import { splitIntoLines } from "../../reading/markdown/block-model";
+import { parseMarkdown } from "../../reading/render/markdown";
+import { lineOffsets, type Span } from "../../reading/markdown/spans";
+import { withLineFeeds } from "../../reading/lossless";
+import { remarksSections, stepNamedBy } from "../../reading/remarks/remark-blocks";
+import { lineOf } from "../../reading/scenes/find-scenes";
+import { maxSourceLength } from "../../reading/markdown/yaml/front-matter";
+import type { PlanStep, Reading, Session } from "../../reading/model/session";
+import { spansOutside, withoutComments } from "./comments";
+import { hasPrivateTag, withoutPrivateTags } from "../../reading/publishing/privacy";
+import { withoutPrivateParts } from "./private-fields";
+import { isPrivateFile } from "./private-files";
+import { type AlsoWithheld, type Rules, withheldLines, withheldSpans } from "./private-text";
 
 /** Tells whether a heading names a private step. An empty one names the first. Undefined if no step is private. */
-type HiddenStepTest = ((heading: string) => boolean) | undefined;
+export type HiddenStepTest = ((heading: string) => boolean) | undefined;
 
 /** `shown` is the public version of one of the session's readings. */
 export function hiddenStepsOf(shown: Reading, { readings }: Session): HiddenStepTest {
@@ -75,15 +74,5 @@ function privateRemarkSpans(text: string, isHiddenStep: HiddenStepTest, rules: R
         ? spanOf(lineOf(cue), end)
         : [];
     });
-  });
-}
-
-/** Returns the problems in a session's remarks files that are on wholly public lines, which a message may quote. */
-export function publicRemarksProblems(problems: readonly FileProblem[], session: Session): readonly FileProblem[] {
-  const linesIn = ({ readings }: Session, file: string): readonly string[] =>
-    splitIntoLines(readings.find(({ remarks }) => remarks?.path === file)?.remarks?.source ?? "");
-  return problems.filter(({ file, line, message }) => {
-    const text = file === undefined ? undefined : linesIn(session, file)[line];
-    return file && text && linesIn(publicSession(session), file).includes(text) && !hasPrivateTag(message);
   });
 }

@@ -1,0 +1,26 @@
+// `site --move-private` and `site --undo-move`: take a season's private text out of its files, or put it back.
+import { UsageError } from "./arguments";
+import type { OptionValues } from "./options";
+
+export async function moveCommand(options: OptionValues, folders: readonly string[]): Promise<number> {
+  if (folders.length === 0) throw new UsageError("Name the season's folder, such as sessions/spring-2027.");
+  if (options["dry-run"]) throw new UsageError("A move has no dry run. To put the text back, use --undo-move.");
+  const { movePrivateText, undoMove } = await import("../site/publishing");
+  for (const folder of folders) {
+    if (options["undo-move"]) {
+      undoMove(folder);
+      console.log(`The text is back in the files of ${folder}.`);
+      continue;
+    }
+    const moved = await movePrivateText(folder);
+    for (const { path, lines } of moved)
+      console.log([`Moved from ${path}:`, ...lines.map((line) => `  ${line}`), ""].join("\n"));
+    console.log(
+      moved.length === 0
+        ? `${folder} has nothing to move.`
+        : `The text is now in ${folder}/members-only. Git ignores that folder, so back it up, and give co-organisers a copy.\n` +
+            "Publish again without --move-private, or put the text back with --undo-move.",
+    );
+  }
+  return 0;
+}

@@ -1,0 +1,129 @@
+// Applies the filter of 0.13 to one file, and so finds what that release would have published of it.
+import { withLineFeeds } from "../../reading/lossless";
+import { findFrontMatter } from "../../reading/markdown/front-matter";
+import { findNamedFile } from "../../reading/model/file-names";
+import { blankSpans, lineOffsets } from "../../reading/markdown/spans";
+import { findDoubts, publicComment } from "../../reading/publishing/gate";
+import { isRemarksFile } from "../../reading/session/remarks-file";
+import type { SessionFile } from "../../reading/session/session-file";
+import { diffIndices } from "node-diff3";
+import { extentOf } from "../extent";
+import type { CallTest } from "./calls";
+import { callTag } from "./private-blocks";
+import { privateFieldLines, privateReadingIds, withoutPrivateParts } from "./private-fields";
+import { isPrivateFile, withoutTaggedSeasonText } from "./private-files";
+import { type HiddenStepTest, publicRemarksText } from "./private-remarks";
+import { withheldSpans } from "./private-text";
+import type { SeasonSecrets } from "./season-secrets";
+import { tagCalls } from "./tag-calls";
+
+export interface OldRules extends SeasonSecrets {
+  readonly hasCall: CallTest;
+  /** The names of the season's Markdown files. */
+  readonly names: readonly string[];
+  /** Whether an imported line was published. A call in any other withheld nothing more. */
+  readonly isOmitted: (line: string) => boolean;
+  readonly isHiddenStep?: HiddenStepTest;
+}
+
+/** Private-use characters, which stand for what the filter must leave alone. */
+const answerMark = "\uE000";
+const anchorMark = "\uE001";
+
+/** Hides the answers to doubts, and the headings in links within the season, which the filter would remove. */
+const protect = (text: string, names: readonly string[]): string =>
+  text
+    .replace(/<!-- *public *-->/g, answerMark)
+    .replace(/(?<=\[\[)([^[\]#|\n]*)#(?!\^|private)/g, (link, file: string) =>
+      file === "" || findNamedFile(/\.md$/i.test(file) ? file : `${file}.md`, names) ? file + anchorMark : link,
+    );
+
+const unprotect = (text: string): string =>
+  text.replaceAll(answerMark, publicComment).replaceAll(anchorMark, "#").replaceAll(` ${callTag}`, "");
+
+/** Overwrites with spaces whatever is withheld anyway. */
+function shownPart({ fileName, source }: SessionFile, { isOmitted }: OldRules): string {
+  const { opening = "", yaml = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
+  const readings = privateReadingIds(yaml);
+  const offsets = lineOffsets(yaml.split("\n")).map((offset) => opening.length + offset);
+  const inBody = withheldSpans(source.slice(bodyOffset), { readings, isRemarks: isRemarksFile({ fileName }) });
+  const spans = [
+    ...privateFieldLines(yaml, readings).map((line) => ({
+      from: offsets[line] ?? 0,
+      to: (offsets[line + 1] ?? 0) - 1,
+    })),
+    ...inBody.map(({ from, to }) => ({ from: bodyOffset + from, to: bodyOffset + to })),
+  ];
+  const lines = source.split("\n");
+  const isSettled = (line = ""): boolean => isOmitted(line) || line.includes(answerMark) || /\s# public\s*$/.test(line);
+  return blankSpans(source, spans)
+    .split("\n")
+    .map((line, at) => (isSettled(lines[at]) ? "" : line))
+    .join("\n");
+}
+
+/**
+ * The filter removed some marks without the text that they were about, such as a comment that contains an arrow, or
+ * "<!-- BEGIN PRIVATE NOTES -->". With its mark gone, nothing would stop that text, so it goes too.
+ */
+function withoutOverlookedText(source: string, filtered: string): string {
+  const lines = source.split("\n");
+  const { bodyLine = 0 } = findFrontMatter(source) ?? {};
+  const kept = filtered.split("\n");
+  const hunks = diffIndices(lines, kept);
+  const isOneComment = (line: string): boolean =>
+    /^(?:(?!-->|%%|<!--).)*(?:(?:<!--(?:(?!-->|<!--).)*-->|%%(?:(?!%%).)*%%)(?:(?!-->|%%|<!--).)*)+$/.test(line);
+  const overlooked = findDoubts(source).flatMap(({ line, kind }) => {
+    if (line < bodyLine || (kind !== "tag" && kind !== "comment")) return [];
+    const extent = extentOf(source, line);
+    const text = lines.slice(extent.start, extent.end).join(" ");
+    const isExact =
+      kind === "comment" &&
+      isOneComment(text) &&
+      !/private|confidential|publish|secret|internal|\b(?:next|below|following)\b/i.test(text);
+    return isExact ? [] : extent;
+  });
+  const isOverlooked = (line: number): boolean => overlooked.some(({ start, end }) => start <= line && line < end);
+  const result: string[] = [];
+  let next = 0;
+  const copyUpTo = (end: number): void => {
+    for (; next < end; next++)
+      if (!isOverlooked(next) || (next === lines.length - 1 && lines[next] === "")) result.push(lines[next] ?? "");
+  };
+  for (const {
+    buffer1: [start, length],
+    buffer1Content,
+    buffer2Content,
+  } of hunks) {
+    copyUpTo(start);
+    const exact = buffer1Content.filter((_, at) => !isOverlooked(start + at));
+    // Of a changed stretch, keep only what remains of its other lines.
+    const isRemainder = (line: string): boolean =>
+      exact.length === length ||
+      line.trim() === "" ||
+      exact.some((each) => line.split(" ").every((word) => each.includes(word)));
+    result.push(...buffer2Content.filter(isRemainder));
+    next = start + length;
+  }
+  copyUpTo(lines.length);
+  return result.join("\n");
+}
+
+/** The result has line feeds. It is empty for a file that was private as a whole. */
+export function oldPublicText({ fileName, source: written }: SessionFile, rules: OldRules): string {
+  const original = withLineFeeds(written);
+  const source = protect(fileName === "season.md" ? withoutTaggedSeasonText(original) : original, rules.names);
+  if (isPrivateFile(source)) return "";
+  const tagged = tagCalls(source, shownPart({ fileName, source }, rules), rules.hasCall);
+  // A call in a title is left to its author.
+  const text = isPrivateFile(tagged) ? source : tagged;
+  const { points, headings } = rules;
+  const filtered = isRemarksFile({ fileName })
+    ? publicRemarksText(text, rules.isHiddenStep, { points, headings })
+    : withoutPrivateParts(text, { points, headings });
+  return withoutOverlookedText(original, unprotect(filtered));
+}
+
+/** Removes every section, callout and folded part that has a title such as “Minutes (8 October)”. */
+export const withoutOldMinutes = (text: string, names: readonly string[]): string =>
+  unprotect(withoutPrivateParts(protect(text, names), { minutes: true }));

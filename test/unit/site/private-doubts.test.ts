@@ -1,149 +1,132 @@
-// Text that may be private stops publishing until its source says whether it is.
-import { appendFileSync, existsSync } from "node:fs";
+// A doubt stops publishing, and each answer affects exactly what it shows.
+import { execFileSync } from "node:child_process";
+import { existsSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { describe, expect, it } from "vitest";
+import { expect, it } from "vitest";
 import { season, session } from "./club-folder";
 import { website } from "./website";
 
-/** The text starts on line 14. */
-const inSection = (text: string): string => `PLAIN1\n\n## Costs\n\n${text}\n\n# After <!-- public -->\n\nPLAIN2`;
-const others = { "complaint.md": "# A complaint #private\n\nA long story." };
-
-describe.each<[string, number]>([
-  ["## Roadmap #confidential\n\nSECRET", 14],
-  ["SECRET has an offer. #internal", 14],
-  ["## Private (do not publish)\n\nSECRET", 14],
-  ["- SECRET #privat", 14],
-  ["| A | B |\n|---|---|\n| SECRET | (private) |", 16],
-  ["\\<\\!-- private \\--\\>\n\nSECRET\n\n### More\n\nSECRET\n\n\\<\\!-- /private \\--\\>", 14],
-  ["We start. \\<\\!-- SECRET \\--\\>", 14],
-  ["Row\n\n    Home <!-- SECRET -->", 16],
-  ["## Meeting notes\n\nSECRET\n\n## Attendees\n\nSECRET\n\n## Action items\n\nSECRET", 14],
-  ["## Actions\n\n- [ ] SECRET books the room", 14],
-  ["**Minutes**\n\n- SECRET", 14],
-  ["## Vendor #private\n\nPasted:\n\n# Contract\n\nSECRET", 18],
-  ["[SECRET](complaint.md)", 14],
-  ["Write to SECRET@example.org", 14],
-  ["The door's password is SECRET.", 14],
-])("the doubt about %j", (text, line) => {
-  it("stops at its line, quotes nothing, and withholds the text once that is made private", async () => {
-    const site = website(inSection(text), others);
-    await expect(site.publish()).rejects.toThrow(new RegExp(`^(?![^]*SECRET).*1-a\\.md:${line}: .*\\nNothing was`));
-    expect(existsSync(site.out)).toBe(false);
-    await site.answer("private");
-    expect((await site.publish()).words).toEqual(["PLAIN1", "PLAIN2"]);
-  });
-
-  it("publishes the text once it is marked as public", async () => {
-    const site = website(inSection(text), others);
-    await site.answer("public");
-    const { words, text: published } = await site.publish();
-    expect([words, /!-- public/.test(published)]).toEqual([["PLAIN1", "PLAIN2", "SECRET"], false]);
-  });
-});
+const inSection = (text: string): string => `PLAIN1\n\n## Details\n\n${text}\n\n## Next\n\nPLAIN2`;
+const textOf = (folder: string, name = "1-a.md"): string => readFileSync(join(folder, name), "utf8");
 
 it.each([
-  ["PLAIN1 reached 99%% of SECRET\n\nSECRET", 10],
-  ["PLAIN1 <!-- SECRET", 10],
-  ["PLAIN1\n\n<!-- private -->\n\nSECRET", 12],
-  ["PLAIN1\n\n#private/start\n\nSECRET", 12],
-])("a mark that is never closed, in %j, stops at line %i until it is closed or dropped", async (text, line) => {
-  const outcomes = [];
-  for (const choice of ["private", "public"] as const) {
-    const site = website(text);
-    await expect(site.prepare()).rejects.toThrow(new RegExp(`1-a\\.md:${line}: .*never closed`));
-    await site.answer(choice);
-    outcomes.push((await site.publish()).words);
+  ["a tagged paragraph", "SECRET is ill. #private"],
+  ["a comment that contains an arrow", "<!-- The path is client --> gateway, and SECRET broke it. -->"],
+  ["a comment around a comment", "<!-- outer\n\n<!-- inner -->\n\nSECRET cancelled -->"],
+  ["an item indented by one space", "- Staffing #private\n - SECRET is leaving"],
+  ["worded marks", "<!-- BEGIN PRIVATE NOTES -->\n\nSECRET\n\nSECRET\n\n<!-- END PRIVATE NOTES -->"],
+  ["a request in a comment", "<!-- Do not publish the next paragraph -->\n\nSECRET was cut."],
+  ["a range", "#private/start\n\nSECRET\n\n#private/end"],
+  ["a comment of several paragraphs", "%%\nSECRET\n\nSECRET\n%%"],
+  ["a link's definition as a comment", "[//]: # (SECRET)"],
+  ["a tagged heading", "### Staffing #private\n\nSECRET\n\n#### More\n\nSECRET"],
+  ["a list with a tagged lead-in", "Leavers: #private\n\n- SECRET\n- SECRET"],
+  ["minutes", "### Minutes\n\nSECRET spoke."],
+  ["a call", "Join SECRET at https://zoom.us/j/5551234567"],
+])("stops at %s, which either move takes out", async (_, text) => {
+  for (const way of ["answer", "move"]) {
+    const site = website(inSection(text));
+    await expect(site.prepare()).rejects.toThrow(/1-a\.md:14: [^]*Nothing was written/);
+    await expect(site.prepare()).rejects.not.toThrow("SECRET");
+    await (way === "move" ? site.move() : site.answer("private"));
+    expect([way, (await site.publish()).words]).toEqual([way, ["PLAIN1", "PLAIN2"]]);
+    expect([textOf(site.folder), textOf(site.folder, "members-only/1-a.md")].map((each) => each.includes("SECRET"))).toEqual([false, true]);
   }
-  expect(outcomes).toEqual([["PLAIN1"], ["PLAIN1", "SECRET"]]);
-});
-
-it("finds each of these lines, but none of the ordinary ones", async () => {
-  const doubtful = [
-    "Mine. # private",
-    "PRIVATE: a",
-    "Off the record, a",
-    "> [!note] Private",
-    "**Private:** a",
-    "Private: Yes",
-    "Text <!— ask first —>",
-    '<div style="display:none">a</div>',
-    "## Notes from the meeting",
-    "## Recap",
-    "Ring +44 20 7946 0000",
-    "See https://wiki.corp.example/x",
-    "See [[complaint]].",
-    "See [the next one](session:s2).",
-    "See [the sums](rules.md#rent).",
-    "We owe the landlord money.",
-    "Please don't share this outside the group.",
-    "Door code: 4471",
-    "Present: Ada, Bo",
-  ];
-  const ordinary = [
-    "On #privacy, `#privat` and a private matter.",
-    "## Private keys",
-    "- [Private keys](#private-keys)",
-    "## Differentially Private SQL",
-    "## Confidential computing",
-    "## Raft in ten minutes",
-    "## Time: minutes and hours",
-    "Clone `git@github.com:club/papers`, and open http://localhost:8080.",
-    "[Slides](https://docs.google.com/presentation/d/1) and [the wiki](https://wiki.postgresql.org/wiki/SSI)",
-    "Ask club@example.org",
-    "The authors don't publish their data, and the servers do not share a disk.",
-    "Present the protocol first: it is short.",
-  ];
-  const site = website([...doubtful, ...ordinary].join("\n\n"), {
-    ...others,
-    "season.md": season("ask: club@example.org"),
-    "2-b.md": session(2).replace("title: Boats", "$&\nprivate: true"),
-    "rules.md": "We row.\n\n- We owe the landlord money. #private\n\n## Rent #private",
-  });
-  const lines = (await site.doubts()).flatMap((doubt) => doubt.lines).toSorted((one, other) => one - other);
-  expect(lines.map((line) => [...doubtful, ...ordinary][(line - 9) / 2])).toEqual(doubtful);
 });
 
 it.each([
-  ["1-a.md", session(1).replace("title: Boats", "$&\npresenter: SECRET@example.org")],
-  ["1-a.md", session(1).replace("title: Boats", "$&\nstandfirst: >\n  Ask\n  SECRET@example.org")],
-  ["Private notes.md", "SECRET"],
-  ["rules.md", "# Rules\n\nSECRET\n\n## Dues\n\nNone.\n\n#private\n"],
-  ["list.txt", "SECRET@example.org"],
-])("a doubt in %s, %j, can be answered with “public”", async (name, text) => {
-  const site = website(`[a](<${name}>)`, { [name]: text });
-  expect(await site.doubts()).toHaveLength(1);
-  await site.answer("public");
-  const { words, text: published } = await site.publish();
-  expect([words, /(?:!--|#) public/.test(published)]).toEqual([["SECRET"], false]);
+  ["a line of minutes", "**Minutes:** SECRET said that it failed."],
+  ["a self-hosted call", "Join the video call at https://meet.uni.example/SECRET"],
+  ["a password", "Guest Wi-Fi password: `SECRET`"],
+  ["another tag", "#confidential SECRET has not paid."],
+  ["a link to a vault's heading", "See [[Staffing#SECRET leaves]]."],
+])("asks about %s, and follows either answer", async (_, text) => {
+  const [kept, moved] = [website(inSection(text)), website(inSection(text))];
+  expect(await kept.answer("public")).toEqual([text]);
+  expect(await moved.answer("private")).toEqual([`## Details\n\n${text}`]);
+  expect((await kept.publish()).words).toEqual(["PLAIN1", "PLAIN2", "SECRET"]);
+  expect((await moved.publish()).words).toEqual(["PLAIN1", "PLAIN2"]);
 });
 
-it("the mark for public text does not close a comment that starts on its line", async () => {
-  const site = website("Ask PLAIN1@example.org <!-- or else\nSECRET -->");
+it("moves only the paragraph that it shows", async () => {
+  const site = website("## Room\n\nPLAIN1\n\nDoor code: 4471.\n\nPLAIN2");
+  expect(await site.answer("private")).toEqual(["Door code: 4471."]);
+  expect(textOf(site.folder)).toBe(session(1, "## Room\n\nPLAIN1\n\nPLAIN2"));
+});
+
+it("leaves every other doubt when one is answered", async () => {
+  const site = website("- help@desk.example\n- +44 7700 900123\n- bo@corp.example");
+  (await site.doubts())[0]?.answers().public?.write();
+  expect((await site.doubts()).map(({ line }) => line + 1)).toEqual([11, 12]);
+  (await site.doubts())[0]?.answers().private?.write();
+  expect((await site.doubts()).map(({ line }) => line + 1)).toEqual([11]);
+  expect(textOf(site.folder)).toBe(session(1, "- help@desk.example <!-- public -->\n- bo@corp.example"));
+});
+
+it("writes no answer into a file that has changed since the question", async () => {
+  const site = website("SECRET #private");
+  const answer = (await site.doubts())[0]?.answers().private;
+  writeFileSync(join(site.folder, "1-a.md"), session(1, "New words.\n\nSECRET #private"));
+  expect(() => answer?.write()).toThrow("has changed it");
+  expect([textOf(site.folder).includes("New words."), existsSync(join(site.folder, "members-only/1-a.md"))]).toEqual([true, false]);
+});
+
+it("puts moved text where Git ignores it, and keeps Windows line endings", async () => {
+  const site = website("", { "1-a.md": session(1, "PLAIN1\n\nSECRET #private\n\nPLAIN2").replaceAll("\n", "\r\n") });
+  await site.answer("private");
+  expect(textOf(site.folder)).toBe(session(1, "PLAIN1\n\nPLAIN2").replaceAll("\n", "\r\n"));
+  const git = (...words: string[]): string => execFileSync("git", words, { cwd: site.root, encoding: "utf8" });
+  git("init", "-q");
+  expect(git("add", "-n", "sessions").match(/members-only\/[^']*/g)).toEqual(["members-only/.gitignore"]);
+});
+
+it("leaves the old site up while there is a doubt", async () => {
+  const site = website("PLAIN1");
+  const { text } = await site.publish();
+  writeFileSync(join(site.folder, "1-a.md"), session(1, "PLAIN2\n\nSECRET #private"));
+  await expect(site.publish()).rejects.toThrow("--move-private");
+  expect(text).toContain(site.read("index.html"));
+});
+
+it("publishes a room with its map, and moves a call to its own field", async () => {
+  const room = (where: string) => website("Words.", { "season.md": season(`where: "${where}"`) });
+  expect((await room("PLAIN1, https://maps.app.goo.gl/PLAIN2").publish()).words).toEqual(["PLAIN1", "PLAIN2"]);
+  const site = room("PLAIN1, https://calls.example/SECRET");
+  await site.answer("private");
+  expect(textOf(site.folder, "season.md")).toContain('where: "PLAIN1"\ncall: "https://calls.example/SECRET"');
+  expect((await site.publish()).words).toEqual(["PLAIN1"]);
+});
+
+it.each([
+  ["private-notes.md", "SECRET"],
+  ["Minutes 8 October.md", "SECRET"],
+])("asks about the page %s", async (name, text) => {
+  const site = website(`PLAIN1 [A page](<${name}>) <!-- public -->`, { [name]: text });
+  expect(await site.answer("private")).toEqual([`All of ${name}`]);
+  expect((await site.publish()).words).toEqual(["PLAIN1"]);
+});
+
+it("leaves a page for an internal audience off a public site, and asks about a link to it", async () => {
+  const site = website("PLAIN1 [Plans](plans.md)", { "plans.md": "---\naudience: internal\n---\nSECRET" });
+  expect((await site.doubts()).map(({ reason }) => reason)).toEqual(["This links to something that may be private."]);
   await site.answer("public");
   expect((await site.publish()).words).toEqual(["PLAIN1"]);
 });
 
-it("nothing that stays off the site raises a doubt, and an internal site may show minutes and addresses", async () => {
-  const site = website("## Recap\n\nAsk ada@example.org\n\n## Rent #private\n\nPRIVATE: a", {
-    "season.md": season("audience: internal"),
-    "unlinked.md": "PRIVATE: b",
-  });
-  expect(await site.doubts()).toEqual([]);
+it.each([
+  ["a copy of a moved line", "Ann is leaving in March"],
+  ["a link to a moved heading", "See [below](#ann-is-leaving-in-march)."],
+])("asks about %s", async (_, text) => {
+  const site = website(`${text}\n\n## Ann is leaving in March #private\n\nSECRET`);
+  (await site.doubts()).at(-1)?.answers().private?.write();
+  expect((await site.doubts()).map(({ line }) => line + 1)).toEqual([10]);
 });
 
-it("a doubtful note is withheld, because only its author could answer", async () => {
-  const notes = "## Note ^n-a\n\nSECRET #confidential\n\n## Note ^n-b\n\nPLAIN1";
-  const site = website("", { "season.md": season("publish: [notes]"), "../../notes/club/1-a.bo.md": notes });
-  const { words, withheld } = await site.publish();
-  expect([words, withheld.join()]).toEqual([["PLAIN1"], expect.stringContaining("they look private")]);
-});
-
-it("an update's review names a section that a call has newly withheld, once", async () => {
-  const site = website("## Joining\n\nPLAIN1");
-  await site.publish();
-  appendFileSync(join(site.folder, "1-a.md"), "\nhttps://meet.jit.si/SECRET\n");
-  const lines = [expect.stringContaining("The text under “Joining” in 1-a.md")];
-  expect((await site.publish()).unseen).toContainEqual({ place: "Withheld", lines });
-  expect((await site.prepare()).unseen).toEqual([]);
-});
+it.each([
+  ["a page about message passing", "Do not share memory; send messages. PLAIN1\n\n## Actions\n\n## Recap\n\nPLAIN2"],
+  ["a timed agenda", "### Presentation (20-30 minutes)\n\nPLAIN1\n\n### Questions\n\nPLAIN2"],
+  ["a video's ID", "PLAIN1 The video ID is 64 bits. PLAIN2"],
+  ["arrows", "PLAIN1 (-->) and (**-->**) PLAIN2"],
+])("publishes %s without a stop", async (_, text) =>
+  expect((await website(text).publish()).words).toEqual(["PLAIN1", "PLAIN2"]),
+);

@@ -1,8 +1,11 @@
 // Runs the publisher up to the point where it would render pages, which needs no build.
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { onTestFinished } from "vitest";
+import { expect, onTestFinished } from "vitest";
+import { decodeText } from "../../../src/reading/decode-text";
+import { DoubtError } from "../../../src/site/doubts";
+import { movePrivateText } from "../../../src/site/publishing";
 import { redactSeason } from "../../../src/site/private-text";
 import { publishableSeason } from "../../../src/site/public-season";
 import { createLabRegistry } from "../../../src/site/read-labs";
@@ -19,12 +22,29 @@ export function folderWith(files: Readonly<Record<string, string | Uint8Array>>)
   return root;
 }
 
-/** `text` is all that a page could show. */
+/** Omits the record from which a move is undone, because that holds every old text. */
+const wordsUnder = (folder: string): ReadonlySet<string> =>
+  new Set(
+    readdirSync(folder, { recursive: true, encoding: "utf8" })
+      .filter((path) => /\.(?:md|txt|csv|tsv|yaml)$/i.test(path))
+      .flatMap((path) => decodeText(readFileSync(join(folder, path))).match(/[\p{L}\p{N}]+/gu) ?? []),
+  );
+
+/** Runs Move Private Text on a season, and fails if any word is in no file afterwards. */
+export async function moveLosingNothing(folder: string, now?: number) {
+  const before = wordsUnder(dirname(folder));
+  const moved = await movePrivateText(folder, now);
+  expect([...before.difference(wordsUnder(dirname(folder)))]).toEqual([]);
+  return moved;
+}
+
+/** Throws at a doubt. `text` is all that a page could show. */
 export async function publishable(folder: string, audience: "public" | "internal" = "public") {
   const registry = createLabRegistry([]);
   const source = await readSeasonFolder(folder, registry);
   if (source.errors.length > 0) throw new Error(source.errors.join("\n"));
   const redacted = redactSeason(source, audience, registry, Date.UTC(2027, 0));
+  if (redacted.doubts.length > 0) throw new DoubtError(redacted.doubts);
   const site = await publishableSeason(redacted, registry, []);
   const { season, notes, about } = site.content;
   const text = JSON.stringify([season, [...notes], about, site.copies().map(([, bytes]) => String(bytes))]);

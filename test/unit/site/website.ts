@@ -1,11 +1,11 @@
 // Publishes Markdown as a website, for the tests that check what comes out.
-import { readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
+import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { type Doubt, DoubtError } from "../../../src/site/doubts";
 import { prepareSite } from "../../../src/site/publish";
 import { installationIn } from "../../installation";
 import { season, session } from "./club-folder";
-import { folderWith } from "./publishable";
+import { folderWith, moveLosingNothing } from "./publishable";
 
 /** `body` is the text of the first session, from line 10. The paths of `others` start from the season's folder. */
 export function website(body: string, others: Readonly<Record<string, string | Uint8Array>> = {}) {
@@ -35,10 +35,13 @@ export function website(body: string, others: Readonly<Record<string, string | U
       const text = paths.flatMap((path) => (statSync(join(out, path)).isFile() ? read(path) : [])).join(" ");
       return { ...site, text, words: [...new Set(text.match(/SECRET|PLAIN\d/g))].toSorted() };
     },
-    async answer(choice: "private" | "public"): Promise<void> {
-      for (const { path, answers } of await doubts())
-        for (const { line, after } of answers[choice])
-          writeFileSync(path, readFileSync(path, "utf8").split("\n").with(line, after).join("\n"));
+    /** Gives the same answer to every doubt, one at a time, as the editor does. Returns the texts that it showed. */
+    async answer(choice: "private" | "public"): Promise<readonly string[]> {
+      const answer = (await doubts())[0]?.answers()[choice];
+      answer?.write();
+      return answer ? [answer.text, ...(await this.answer(choice))] : [];
     },
+    /** Runs Move Private Text, and checks that it loses no word. */
+    move: () => moveLosingNothing(folder),
   };
 }

@@ -7,12 +7,12 @@ import {
   isPrivateFile,
   outlyingTagLine,
   withoutTaggedSeasonText,
-} from "../../../../src/reading/publishing/private-files";
+} from "../../../../src/site/compat/private-files";
 import {
   withheldLines,
   withoutNewPrivateText,
   withoutPrivateText,
-} from "../../../../src/reading/publishing/private-text";
+} from "../../../../src/site/compat/private-text";
 import { cue, expectOnlyPublicWords, lines, wordsKept } from "./public-words";
 
 const table = "¦ x ¦|¦---¦|¦ y ¦";

@@ -1,7 +1,7 @@
 // A notation for tables of Markdown. The words "a" and "b" are public, "x", "y" and "z" are private, "|" is a line
 // break and "¦" is a table's bar.
 import { expect } from "vitest";
-import { type Rules, withoutPrivateText } from "../../../../src/reading/publishing/private-text";
+import { type Rules, withoutPrivateText } from "../../../../src/site/compat/private-text";
 
 export const lines = (text: string): string => text.replaceAll("|", "\n").replaceAll("¦", "|");
 

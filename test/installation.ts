@@ -3,6 +3,7 @@
 // of them before it refuses a site.
 import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
+import { pathToFileURL } from "node:url";
 import { iconPath } from "../src/site/posters";
 import { shippedLabs } from "../src/site/read-labs";
 import { projectRoot } from "./editor/paths";
@@ -15,6 +16,8 @@ export function installationIn(root: string): string {
   writeFileSync(join(dist, "posters/posters.json"), "{}");
   for (const path of [iconPath, "ThirdPartyNotices.txt", ...shippedLabs.map(({ id }) => `webview/labs/${id}.js`)])
     writeFileSync(join(dist, path), "");
+  const thread = "webview/pdf-thread.js";
+  writeFileSync(join(dist, thread), `import "${pathToFileURL(join(projectRoot, "dist", thread)).href}";`);
   // The last check finds the pages' own labels here.
   copyFileSync(join(projectRoot, "dist/publishing.js"), join(dist, "publishing.js"));
   return installation;

@@ -1,5 +1,9 @@
 // Reduces an SVG file to what draws it. Editors also store their own documents, paths and authors' names there.
 import { isomorphicDecode, isomorphicEncode } from "@exodus/bytes/encoding-lite.js";
+import { decodeHTML } from "entities";
+import { collapseWhitespace } from "../base/text";
+import { decodeText } from "../reading/decode-text";
+import { displayedPart, type DrawingElement, type DrawingNode } from "./displayed-drawing";
 import { withoutMetadata } from "./image-metadata";
 
 const namesIn = (list: string): ReadonlySet<string> => new Set(list.trim().split(/\s+/));
@@ -84,8 +88,31 @@ function cleanedValue(name: string, value: string, references: ReadonlySet<strin
   return type === undefined ? undefined : cleanedImage(type, data);
 }
 
-const isHiddenLayer = (attributes: string): boolean =>
-  /groupmode=["']layer/.test(attributes) && /display(?::\s*|=["'])none/.test(attributes);
+/** Returns the elements that draw something, with all their attributes, or undefined if the file is not well-formed. */
+function parseDrawing(svg: string): readonly DrawingNode[] | undefined {
+  const localName = localNames(svg);
+  const top: DrawingNode[] = [];
+  const open: (DrawingElement & { readonly children: DrawingNode[] })[] = [];
+  for (const [text, closing, tag, written = "", selfClosing] of svg.matchAll(token)) {
+    const parent = open.at(-1);
+    if (text === "<" || (closing && open.pop()?.tag !== tag)) return undefined;
+    if (closing) continue;
+    if (tag !== undefined) {
+      const attributes = [...written.matchAll(attribute)].map(([, name = "", quoted = ""]) => ({
+        written: name,
+        name: localName(name),
+        value: quoted.slice(1, -1),
+        quote: quoted.charAt(0),
+      }));
+      const element = { tag, name: localName(tag), attributes, children: [], isSelfClosing: Boolean(selfClosing) };
+      if (isDrawnElement(element.name)) (parent?.children ?? top).push(element);
+      if (!selfClosing) open.push(element);
+    } else if (text.startsWith("<?xml ")) top.push(text);
+    else if (parent && !/^<(?:!--|\?)/.test(text))
+      parent.children.push(parent.name === "style" ? cleanedStyles(text) : text);
+  }
+  return open.length === 0 ? top : undefined;
+}
 
 /** Returns undefined if the file is not well-formed. Keeps every byte as it is, whatever the encoding. */
 export function cleanDrawing(bytes: Buffer): Buffer | undefined {
@@ -94,27 +121,38 @@ export function cleanDrawing(bytes: Buffer): Buffer | undefined {
   const references = new Set(
     [/(?<=#)[^\s"'()&]+/g, /(?<=#)[\w-]+/g, /[\w-]+(?=\.(?:begin|end)\b)/g].flatMap((form) => svg.match(form) ?? []),
   );
-  const localName = localNames(svg);
-  const cleanedAttributes = (attributes: string): string =>
-    [...attributes.matchAll(attribute)]
-      .map(([, name = "", quoted = ""]) => {
-        const value = cleanedValue(localName(name), quoted.slice(1, -1), references);
-        return value === undefined ? "" : ` ${name}=${quoted[0]}${value}${quoted[0]}`;
-      })
-      .join("");
-  const open: { readonly name: string; readonly isKept: boolean }[] = [];
-  const kept: string[] = [];
-  for (const [text, closing, name, attributes = "", selfClosing] of svg.matchAll(token)) {
-    const parent = open.at(-1);
-    if (text === "<" || (closing && open.pop()?.name !== name)) return undefined;
-    if (closing) kept.push(parent?.isKept ? text : "");
-    else if (name !== undefined) {
-      const isKept = parent?.isKept !== false && isDrawnElement(localName(name)) && !isHiddenLayer(attributes);
-      if (isKept) kept.push(`<${name}${cleanedAttributes(attributes)}${selfClosing}>`);
-      if (!selfClosing) open.push({ name, isKept });
-    } else if (text.startsWith("<?xml ")) kept.push(text);
-    else if (parent?.isKept && !/^<(?:!--|\?)/.test(text))
-      kept.push(parent.name.endsWith("style") ? cleanedStyles(text) : text);
-  }
-  return open.length === 0 ? Buffer.from(isomorphicEncode(kept.join(""))) : undefined;
+  const write = (node: DrawingNode): string => {
+    if (typeof node === "string") return node;
+    const attributes = node.attributes.map(({ written, name, value, quote }) => {
+      const cleaned = cleanedValue(name, value, references);
+      return cleaned === undefined ? "" : ` ${written}=${quote}${cleaned}${quote}`;
+    });
+    const end = node.isSelfClosing ? "/>" : `>${node.children.map(write).join("")}</${node.tag}>`;
+    return `<${node.tag}${attributes.join("")}${end}`;
+  };
+  const nodes = parseDrawing(svg);
+  return nodes && Buffer.from(isomorphicEncode(displayedPart(nodes).map(write).join("")));
 }
+
+const inlineElement = /^(?:tspan|textPath|a|span|b|i|u|s|em|strong|sub|sup|small|font|code|m[a-z]+)$/;
+
+/** An editor wraps a label into spans that each have a position. */
+function textOf(node: DrawingNode): string {
+  if (typeof node === "string")
+    return node.startsWith("<?") ? "" : collapsed(/^<!\[CDATA\[([^]*)\]\]>$/.exec(node)?.[1] ?? decodeHTML(node));
+  const embedded = node.attributes.flatMap(({ value }) => /^data:image\/svg[^,]*,(.*)/.exec(value)?.[1] ?? []);
+  if (embedded.length > 0) return `\n${embedded.map((data) => drawingText(Buffer.from(data, "base64"))).join("\n")}\n`;
+  const text = node.name === "style" ? "" : node.children.map(textOf).join("");
+  if (!inlineElement.test(node.name)) return `\n${text}\n`;
+  return node.attributes.some(({ name }) => ["x", "y", "dy"].includes(name)) ? ` ${text}` : text;
+}
+
+const collapsed = (text: string): string => text.replace(/\s+/g, " ");
+
+/** Returns the text of a cleaned drawing, with a line for each label. */
+export const drawingText = (cleaned: Uint8Array): string =>
+  (parseDrawing(decodeText(cleaned)) ?? [])
+    .flatMap((node) => textOf(node).split("\n"))
+    .map(collapseWhitespace)
+    .filter(Boolean)
+    .join("\n");

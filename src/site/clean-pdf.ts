@@ -1,12 +1,8 @@
 // Removes from a PDF what its pages do not print: comments, form data, attached files, metadata and earlier revisions.
-import { PDFArray, PDFDict, PDFDocument, PDFName, type PDFObject, PDFRawStream, PDFRef, PDFStream } from "pdf-lib";
+import { PDFDict, type PDFDocument, type PDFObject, PDFRawStream } from "pdf-lib";
 import { originalKey } from "../reading/articles/marks";
-import { ignoring } from "../wire/failures";
 import { withoutMetadata } from "./image-metadata";
-
-export const uncleanPdfReason = "it is encrypted or damaged, so its comments cannot be removed. Print it to a new PDF.";
-
-const name = (key: string): PDFName => PDFName.of(key);
+import { name, objectsReachedFrom } from "./pdf-objects";
 
 /** Any object may have these. */
 const hiddenKeys = ["Metadata", "PieceInfo", "AF", "Thumb", "AA", "PTEX.FileName", "PTEX.InfoDict"].map(name);
@@ -29,12 +25,8 @@ function keepOnly(dictionary: PDFObject | undefined, keys: readonly string[]): v
   for (const key of dictionary.keys()) if (!keys.includes(key.decodeText())) dictionary.delete(key);
 }
 
-/** Returns undefined if the file cannot be read. Links, bookmarks and the structure for screen readers stay. */
-export const cleanPdf = (bytes: Uint8Array): Promise<Uint8Array | undefined> =>
-  clean(bytes).catch(ignoring("the caller leaves the file out, and says why"));
-
-async function clean(bytes: Uint8Array): Promise<Uint8Array> {
-  const pdf = await PDFDocument.load(bytes, { updateMetadata: false, throwOnInvalidObject: true });
+/** Links, bookmarks and the structure for screen readers stay. */
+export async function cleanPdf(pdf: PDFDocument): Promise<Uint8Array> {
   const { context, catalog } = pdf;
   keepOnly(catalog, catalogueKeys);
   keepOnly(catalog.lookup(name("Names")), ["Dests"]);
@@ -52,16 +44,10 @@ async function clean(bytes: Uint8Array): Promise<Uint8Array> {
     });
     node.set(name("Annots"), context.obj(links));
   }
-  const reached = new Set<PDFObject | undefined>([context.trailerInfo.Root, context.trailerInfo.Info]);
-  for (const object of reached) {
-    if (object instanceof PDFRef) reached.add(context.lookup(object));
-    else if (object instanceof PDFStream) reached.add(object.dict);
-    else if (object instanceof PDFArray) for (const item of object.asArray()) reached.add(item);
-    else if (object instanceof PDFDict) {
-      for (const key of hiddenKeys) object.delete(key);
-      for (const value of object.values()) reached.add(value);
-    }
-  }
+  const reached = objectsReachedFrom(context, [context.trailerInfo.Root, context.trailerInfo.Info], (dictionary) => {
+    for (const key of hiddenKeys) dictionary.delete(key);
+    return dictionary.values();
+  });
   for (const [reference, object] of context.enumerateIndirectObjects()) {
     if (!reached.has(reference)) context.delete(reference);
     // A photo is embedded as its JPEG file, which may record where it was taken.

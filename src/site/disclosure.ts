@@ -11,9 +11,13 @@ export interface Disclosure {
   readonly withheld: readonly string[];
 }
 
+/** Every season has this line, whereas any other that recurs describes more material. */
+const withCallsOnce = (lines: readonly string[]): readonly string[] =>
+  lines.filter((line, at) => !line.startsWith("Call links") || lines.indexOf(line) === at);
+
 export const joinDisclosures = (parts: readonly Disclosure[]): Disclosure => ({
-  published: parts.flatMap(({ published }) => published),
-  withheld: parts.flatMap(({ withheld }) => withheld),
+  published: withCallsOnce(parts.flatMap(({ published }) => published)),
+  withheld: withCallsOnce(parts.flatMap(({ withheld }) => withheld)),
 });
 
 export function publishingHint(material: PrivateMaterial): string {

@@ -1,10 +1,14 @@
 // Publishes the group's own simulations, with their posters.
 import { join } from "node:path";
+import { uniqueBy } from "../base/maps";
 import { isExercise } from "../labs/exercises";
 import { mayPublish } from "../reading/publishing/audience";
 import { referencedLabIds } from "../reading/model/referenced-labs";
+import { splitIntoLines } from "../reading/markdown/block-model";
+import { doubtsInAttachment } from "./attached-text";
 import type { SiteLab } from "./content";
 import { type Disclosure, publishingHint } from "./disclosure";
+import type { Doubt } from "./doubts";
 import { contentHash } from "./files";
 import { type LabTrial, tryLab } from "./lab-trial";
 import type { SiteFiles } from "./output-folder";
@@ -16,6 +20,8 @@ interface PublishedLabs extends Disclosure {
   readonly labs: readonly SiteLab[];
   /** The modules and the posters, by path within the assets. */
   readonly modules: SiteFiles;
+  /** About the source code, which is published with its comments. */
+  readonly doubts: readonly Doubt[];
   readonly warnings: readonly string[];
 }
 
@@ -31,24 +37,28 @@ export async function publishUserLabs(
   sources: readonly RedactedFolder[],
   { runner, isCancelled }: Trials,
 ): Promise<PublishedLabs> {
-  const sessions = sources.flatMap(({ season }) => season.sessions);
   const withAnswers = sources.some(({ season }) => mayPublish(season, "answers"));
   const labs = new Array<SiteLab>();
   const modules = new Map<string, string | Uint8Array>();
+  const doubts = new Array<Doubt>();
   const published = new Array<string>();
   const withheld = new Array<string>();
   const warnings = new Array<string>();
   for (const lab of found) {
     const { id, session: homeSession } = lab.description;
     if (isExercise(id) && !withAnswers) continue;
-    if (
-      !isExercise(id) &&
-      !sessions.some((session) => session.id === homeSession || referencedLabIds(session).includes(id))
-    ) {
+    const user = sources.find(({ season }) =>
+      isExercise(id)
+        ? mayPublish(season, "answers")
+        : season.sessions.some((session) => session.id === homeSession || referencedLabIds(session).includes(id)),
+    );
+    if (!user) {
       withheld.push(`The simulation “${id}”, because no published session uses it`);
       continue;
     }
-    const module = await compileUserLab(lab, withAnswers);
+    const { module, sources: files } = await compileUserLab(lab, withAnswers);
+    for (const [file, text] of files)
+      doubts.push(...doubtsInAttachment({ path: file, kind: "code", lines: splitIntoLines(text) }, user));
     const name = `${id}-${contentHash([module])}`;
     const path = join(lab.folder, `${id}.lab.ts`);
     const isTried = runner !== undefined && !isExercise(id) && !isCancelled?.();
@@ -65,5 +75,12 @@ export async function publishUserLabs(
   }
   if (!withAnswers && found.some(({ description }) => isExercise(description.id)))
     withheld.push(`Exercise answers. ${publishingHint("answers")}`);
-  return { labs, modules, published, withheld, warnings };
+  return {
+    labs,
+    modules,
+    doubts: uniqueBy(doubts, ({ path, line }) => `${path}:${line}`),
+    published,
+    withheld,
+    warnings,
+  };
 }

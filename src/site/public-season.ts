@@ -2,6 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { basename, join } from "node:path";
 import { minutesLines } from "../reading/minutes/minutes-section";
+import { uniqueBy } from "../base/maps";
 import { collapseWhitespace, ellipsise, formatCount, joinList } from "../base/text";
 import { mayPublish } from "../reading/publishing/audience";
 import { type Public, publicSeason } from "../reading/publishing/privacy";
@@ -14,16 +15,18 @@ import { withSuggestedSimulation } from "../reading/ideas/suggest-simulation";
 import { borrowGuides, createNoteRenderer } from "../reading/typesetting";
 import type { Note } from "../wire/reader";
 import { seasonPath, sessionPath } from "../wire/site-links";
-import { cleanPdf, uncleanPdfReason } from "./clean-pdf";
+import { type AttachedText, doubtsInAttachment, markedPage, textOfPdf } from "./attached-text";
 import type { Doubt } from "./doubts";
 import { passesGate } from "../reading/publishing/gate";
 import type { SiteSeason } from "./content";
 import { describeSessions, type Disclosure, joinDisclosures, publishingHint } from "./disclosure";
 import { contentHash, isInsideFolder } from "./files";
-import { membersOnlyReason, type MembersOnlyTest, membersOnlyTest } from "./members-only";
+import { type FolderRefusal, folderRefusal, isNoteOn } from "./members-only";
 import { NotePictures } from "./note-pictures";
 import type { RedactedFolder } from "./private-text";
+import type { PdfCleaner } from "./published-pdf";
 import { readSharedNotes } from "./published-note-files";
+import { readingIdDoubts } from "./reading-ids";
 import { folderName, projectRootOf, type SeasonFolder } from "./read-season-folder";
 import { linesOf, type PublishedText, textsOf } from "./review";
 import { describeVersion, readFolderContents, SeasonFiles } from "./season-files";
@@ -39,10 +42,18 @@ interface PublishableSeason {
   warnings(): readonly string[];
 }
 
+/** What all the seasons of a site share. */
+export interface PaperRules {
+  readonly cleanPdf: PdfCleaner;
+  /** From `closedPapers`. */
+  readonly closed: readonly Reading[];
+}
+
 export async function publishableSeason(
   source: RedactedFolder,
   registry: LabRegistry,
   builtIn: readonly Season[],
+  { cleanPdf, closed }: PaperRules,
   ownGuides: readonly Season[] = [],
   copies: readonly ReadingCopy[] = [],
   path = seasonPath(folderName(source.folder)),
@@ -66,8 +77,8 @@ export async function publishableSeason(
   const calls: Disclosure = mayPublish(own, "call-links")
     ? { published: ["Call links and their passcodes"], withheld: [] }
     : { published: [], withheld: [`Call links. ${publishingHint("call-links")}`] };
-  const isForMembers = await membersOnlyTest(projectRootOf(folder), season);
-  const papers = await readPdfs(folder, season, ownCopies, isForMembers);
+  const refusal = await folderRefusal(folder, season.audience);
+  const papers = await readPdfs(folder, season, ownCopies, refusal, cleanPdf);
   const isPublished = publishedIn([season, ...guides].flatMap(({ sessions }) => sessions));
   // Only its author could answer a doubt about a note, so such a note is withheld instead.
   const isFit = (note: Note): boolean =>
@@ -78,9 +89,9 @@ export async function publishableSeason(
       note.target.quote?.suffix,
       note.citation?.quotation,
     ].some((text = "") => hasCall(text)) && passesGate(note.body, source.rules);
-  const notes = await readSeasonNotes(source, season, guides, registry, { isWithheld, isPublished }, isFit);
-  const contents = await readFolderContents(folder, isShipped ? "" : JSON.stringify([own, pages]));
-  const files = new SeasonFiles({ folder, path, season, pages, revealsCall: hasCall, isForMembers, contents });
+  const notes = await readSeasonNotes(source, season, guides, registry, { isWithheld, isPublished }, isFit, closed);
+  const contents = await readFolderContents(folder, isShipped ? "" : JSON.stringify([own, pages]), cleanPdf);
+  const files = new SeasonFiles({ folder, path, season, pages, folderRefusal: refusal, contents });
   const about = `${ownText}\n\n${files.about()}`.trim();
   const material = (): Disclosure =>
     joinDisclosures([
@@ -107,11 +118,16 @@ export async function publishableSeason(
       notes: notes.bySession,
     },
     folder,
-    doubts: () =>
-      [
+    doubts: () => [
+      ...[
         ...(Object.hasOwn(pages, "about.md") ? ["about.md"] : []),
         ...[...files.pages.values()].map(({ name }) => name),
       ].flatMap(source.pageDoubts),
+      ...uniqueBy([...papers.attached, ...files.attached], (text) => text.path).flatMap((text) =>
+        doubtsInAttachment(text, source),
+      ),
+      ...(isShipped ? [] : readingIdDoubts(source)),
+    ],
     copies: () => [
       ...papers.copies,
       ...files.copies,
@@ -124,7 +140,7 @@ export async function publishableSeason(
       { place: "Notes", lines: [...notes.bySession.values()].flat().flatMap(({ body }) => linesOf(body)) },
       ...(isShipped ? [] : [{ place: "Attached", lines: attached() }, ...files.texts]),
     ],
-    warnings: () => [...files.warnings, ...notes.warnings],
+    warnings: () => [...new Set([...papers.warnings, ...files.warnings, ...notes.warnings])],
   };
 }
 
@@ -133,10 +149,11 @@ export async function publishableGuide(
   source: RedactedFolder,
   registry: LabRegistry,
   builtIn: readonly Season[],
+  papers: PaperRules,
 ): Promise<PublishableSeason> {
   const season = publicSeason(withoutMeetings(source.season));
   const path = seasonPath(folderName(source.folder), "guides");
-  const guide = await publishableSeason({ ...source, season }, registry, builtIn, [], [], path);
+  const guide = await publishableSeason({ ...source, season }, registry, builtIn, papers, [], [], path);
   const disclosure = (): Disclosure => {
     const { published, withheld } = guide.disclosure();
     return { published: published.with(0, `The guide in ${source.folder}`), withheld };
@@ -230,6 +247,8 @@ export function asGuides(source: SeasonFolder, isWanted: (name: string, page: st
 interface Papers extends Disclosure, Pick<SiteSeason, "pdfs"> {
   readonly copies: ReadonlyMap<string, Uint8Array>;
   readonly versions: readonly string[];
+  readonly attached: readonly AttachedText[];
+  readonly warnings: readonly string[];
 }
 
 /** A copy of a reading that the organiser has chosen to publish. It joins the group's folder only with the site. */
@@ -256,16 +275,24 @@ async function readPdfs(
   folder: string,
   season: Season,
   chosen: readonly ReadingCopy[],
-  isForMembers: MembersOnlyTest,
+  refusal: FolderRefusal,
+  cleanPdf: PdfCleaner,
 ): Promise<Papers> {
   const pdfs = new Map<Reading, string>();
   const copies = new Map<string, Uint8Array>();
   const published = new Array<string>();
   const withheld = new Array<string>();
   const versions = new Set<string>();
-  const add = async (reading: Reading, name: string, original: Uint8Array): Promise<void> => {
-    const bytes = await cleanPdf(original);
-    if (!bytes) return void withheld.push(`The PDF ${name}, because ${uncleanPdfReason}`);
+  const texts = new Array<AttachedText>();
+  const warnings = new Array<string>();
+  const add = async (reading: Reading, path: string, original: Uint8Array): Promise<void> => {
+    const name = basename(path);
+    const pdf = await cleanPdf(original);
+    if (typeof pdf === "string") return void warnings.push(`${path} is left out: ${pdf}`);
+    if (markedPage(pdf) > 0)
+      return void warnings.push(`${path} is left out: page ${markedPage(pdf)} is marked as private.`);
+    const { bytes } = pdf;
+    texts.push(textOfPdf(path, "paper", pdf));
     versions.add(describeVersion(name, bytes));
     const copy = `papers/${contentHash([bytes])}/${encodeURIComponent(name)}`;
     // The wording must not change when a chosen copy joins the group's folder, or an update would list it as new.
@@ -298,10 +325,11 @@ async function readPdfs(
       withheld.push(`${path}, which is not a PDF in this project`);
       continue;
     }
-    if (isForMembers(path)) withheld.push(`The PDF ${basename(path)}, because ${membersOnlyReason}`);
-    else await add(reading, basename(path), await readFile(path));
+    const reason = refusal(path);
+    if (reason === undefined) await add(reading, path, await readFile(path));
+    else withheld.push(`The PDF ${basename(path)}, because ${reason}`);
   }
-  return { pdfs, copies, versions: [...versions], published, withheld };
+  return { pdfs, copies, versions: [...versions], attached: texts, warnings, published, withheld };
 }
 
 const EXCERPT_LENGTH = 60;
@@ -330,6 +358,7 @@ async function readSeasonNotes(
   registry: LabRegistry,
   known: KnownText,
   isFit: (note: Note) => boolean,
+  closed: readonly Reading[],
 ): Promise<SeasonNotes> {
   const notesFolder = join(projectRootOf(folder), "notes", folderName(folder));
   const shared = await readSharedNotes(folder, names, season, (id, texts) => notesOnPrivateParts(id, texts, guides));
@@ -341,8 +370,10 @@ async function readSeasonNotes(
   for (const session of season.sessions) {
     const all = shared.bySession.get(session.id) ?? [];
     const chosen = mayPublish(season, "notes") ? publicNotes(all, { ...known, isGone: goneFrom(session) }) : [];
-    const shown = chosen.filter(isFit);
-    const unfit = chosen.filter((note) => !shown.includes(note));
+    const derived = chosen.filter((note) => isNoteOn(closed, note, session));
+    if (derived.length > 0) commented.push(describeSome(derived, session, "because they are on a members-only paper"));
+    const shown = chosen.filter((note) => !derived.includes(note) && isFit(note));
+    const unfit = chosen.filter((note) => !shown.includes(note) && !derived.includes(note));
     if (unfit.length > 0)
       commented.push(describeSome(unfit, session, "because they look private, or have a call's or a person's details"));
     withheldCount += all.length - shown.length;

@@ -14,6 +14,7 @@ import { type Doubt, DoubtError } from "./doubts";
 import { refuseIfDeployed } from "./workflow";
 import { contentHash, listFolder, readText } from "./files";
 import { attachedGuideFolders, labFoldersWithGuides, redactGuide } from "./guide-folders";
+import { closedPapers, withoutDerivedText } from "./members-only";
 import { checkOutputFolder, readManifest, writeOutputFolder } from "./output-folder";
 import { publishUserLabs } from "./own-labs";
 import { renderSite } from "./pages/render-site";
@@ -21,6 +22,7 @@ import { calendarPath } from "./pages/schedule";
 import { type RedactedFolder, redactSeason, unredacted } from "./private-text";
 import { type ReadingCopy, publishableGuide, publishableSeason } from "./public-season";
 import { notesBehindMinutes } from "./published-note-files";
+import { pdfCleaner } from "./published-pdf";
 import { ideasFileName } from "../reading/ideas/idea";
 import { readIdeaCatalogue } from "./read-ideas";
 import { findUserLabs, type UserLabSource, createLabRegistry, shippedLabs } from "./read-labs";
@@ -84,15 +86,22 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     isShipped(source.folder)
       ? unredacted(source)
       : redactSeason(source, audience, registryWith(userLabs), now, notes[written.indexOf(source)]);
-  const sources = meeting.map(redact);
   const attached = await attachedGuideFolders(folders, written, registryWith(userLabs));
   // Of two simulations with one name, a published guide's now comes before a draft's.
   const attachedLabs = await findUserLabs(await labFoldersWithGuides([...folders, ...attached]));
-  const guideSources = [
+  const allGuides = [
     ...(named.length === written.length ? [] : named),
     ...(await readSeasons(attached, attachedLabs, labFolders, undefined)),
   ].map((source) => redactGuide(source, meeting, redact));
+  const closed = await closedPapers([...written, ...allGuides], audience);
+  const open = withoutDerivedText(closed, {
+    seasons: meeting.filter(({ folder }) => !isShipped(folder)).map(redact),
+    guides: allGuides,
+  });
+  const sources = meeting.map((each) => open.seasons.find(({ folder }) => folder === each.folder) ?? redact(each));
+  const guideSources = open.guides;
   stopAt([...sources, ...guideSources].flatMap(({ doubts }) => doubts));
+  const papers = { cleanPdf: pdfCleaner(installation), closed };
   const runner = request.runsSimulations ? installation : undefined;
   const own = await publishUserLabs(attachedLabs, [...sources, ...guideSources], { runner, isCancelled });
   const labs = [...own.labs, ...shippedLabs];
@@ -104,11 +113,13 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     preparsed,
   );
   const builtInSeasons = [...sources.filter(({ folder }) => isShipped(folder)), ...guides].map(({ season }) => season);
-  const ownGuides = await Promise.all(guideSources.map((source) => publishableGuide(source, registry, builtInSeasons)));
+  const ownGuides = await Promise.all(
+    guideSources.map((source) => publishableGuide(source, registry, builtInSeasons, papers)),
+  );
   const lenders = ownGuides.map(({ content }) => content.season);
   const seasons = [
     ...(await Promise.all(
-      sources.map((source) => publishableSeason(source, registry, builtInSeasons, lenders, request.copies)),
+      sources.map((source) => publishableSeason(source, registry, builtInSeasons, papers, lenders, request.copies)),
     )),
     ...ownGuides,
   ];
@@ -134,7 +145,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
   const files = await renderFiles(content, [...assets, ...own.modules], request);
   // Rendering decides which of a season's files are needed.
   for (const [path, bytes] of seasons.flatMap((season) => season.copies())) files.set(path, bytes);
-  stopAt([...seasons.flatMap((season) => season.doubts()), ...catalogue.doubts]);
+  stopAt([...seasons.flatMap((season) => season.doubts()), ...own.doubts, ...catalogue.doubts]);
   const texts = [
     ...seasons.flatMap((season) => season.texts()),
     { place: "Simulations", lines: own.published },
@@ -146,7 +157,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     audience,
     hasOwnCode: own.labs.length > 0,
     unseen,
-    ...joinDisclosures([...seasons.map((season) => season.disclosure()), own, { published, withheld: [] }]),
+    ...joinDisclosures([...seasons.map((season) => season.disclosure()), own, { published, withheld: open.withheld }]),
     warnings: [
       ...[...sources, ...guideSources, own].flatMap(({ warnings }) => warnings),
       ...catalogue.problems,

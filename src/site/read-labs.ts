@@ -6,7 +6,7 @@ import { exercises, isExercise } from "../labs/exercises";
 import type { LabRegistry } from "../reading/model/session";
 import { runOfReference } from "../wire/run-text";
 import type { SiteLab } from "./content";
-import { listFolder, readText } from "./files";
+import { listFolder, readText, readTexts } from "./files";
 
 const extension = ".lab.ts";
 
@@ -59,11 +59,18 @@ async function describeFile(folder: string, id: string): Promise<SiteLab> {
   }
 }
 
-/** Returns a module that exports the compiled simulation as text. Rejects with the file and line of any error. */
+interface CompiledLab {
+  /** Exports the compiled simulation as text. */
+  readonly module: string;
+  /** The text of each file that went into it, by its path. */
+  readonly sources: ReadonlyMap<string, string>;
+}
+
+/** Rejects with the file and line of any error. */
 export async function compileUserLab(
   { folder, description: { id } }: UserLabSource,
   mayUseAnswers: boolean,
-): Promise<string> {
+): Promise<CompiledLab> {
   const { compileSimulation } = await import("../lab-kit/compiler/compiling");
   const compiler = compileSimulation(id + extension);
   try {
@@ -73,7 +80,8 @@ export async function compileUserLab(
     const answer = paths.find((path) => path.endsWith(extension) && isExercise(path.slice(0, -extension.length)));
     if (answer !== undefined && !mayUseAnswers)
       throw new SourceError(`It imports ${answer}, an exercise answer. Add "answers" to "publish" in season.md.`);
-    return `export default ${JSON.stringify({ lab: id, version: 1, code })};\n`;
+    const module = `export default ${JSON.stringify({ lab: id, version: 1, code })};\n`;
+    return { module, sources: await readTexts(paths.map((path) => join(folder, path))) };
   } catch (error) {
     if (!isSourceError(error)) throw error;
     const { reason, place = { path: id + extension, line: 1 } } = error;

@@ -16,6 +16,8 @@ export interface PublishedText {
   /** For example, "Session 3". */
   readonly place: string;
   readonly lines: readonly string[];
+  /** Set if the lines are not Markdown. */
+  readonly isPlain?: boolean;
 }
 
 const separator = " · ";
@@ -114,11 +116,14 @@ export function unseenTexts(
 ): readonly PublishedText[] {
   const published = new Set(fingerprints);
   const isSeen = (part: string): boolean => published.size > 0 && published.has(fingerprintOf(part));
+  // Seasons share some places, such as the list of what is attached.
+  const listed = new Set<string>();
   return texts
-    .map(({ place, lines }) => ({
-      place,
-      lines: lines.filter((line) => !line.split(separator).every(isSeen)).map(asRead),
-    }))
+    .map(({ place, lines, isPlain }) => {
+      const unseen = lines.filter((line) => !line.split(separator).every(isSeen) && !listed.has(`${place}\n${line}`));
+      for (const line of unseen) listed.add(`${place}\n${line}`);
+      return { place, lines: isPlain ? unseen : unseen.map(asRead) };
+    })
     .filter(({ lines }) => lines.length > 0);
 }
 

@@ -4,27 +4,25 @@ import { basename, join, posix, relative, sep } from "node:path";
 import { isomorphicDecode } from "@exodus/bytes/encoding-lite.js";
 import { extendsName, extendsStem, isMarkedAsCopyOf } from "../reading/conflict-copies";
 import { decodeText } from "../reading/decode-text";
-import { withLineFeeds } from "../reading/lossless";
-import { hasRangeMark } from "../reading/publishing/private-ranges";
+import { splitIntoLines } from "../reading/markdown/block-model";
 import { withoutFrontMatter } from "../reading/markdown/front-matter";
 import { mayPublish } from "../reading/publishing/audience";
 import { hasPrivateTag } from "../reading/publishing/privacy";
 import { isPrivateFile } from "../reading/publishing/private-files";
-import { sharesMostLines, withholdsMore } from "../reading/publishing/private-versions";
+import { hasNewMarks, sharesMostLines } from "../reading/publishing/versions";
 import { isDrawingPath } from "../reading/scenes/drawing-steps";
 import { safeDecodeUri } from "../reading/model/anchor";
 import { findNamedFile, nameKey } from "../reading/model/file-names";
 import type { Season } from "../reading/model/session";
 import { sessionPath } from "../wire/site-links";
-import { cleanDrawing } from "./clean-drawing";
-import { cleanPdf, uncleanPdfReason } from "./clean-pdf";
-import type { ReviewedText } from "./doubts";
+import { type AttachedText, isMarkedText, markedPage, textComment, textOfDrawing, textOfPdf } from "./attached-text";
+import { cleanDrawing, drawingText } from "./clean-drawing";
 import { contentHash, leavesFolder, listFilesUnder } from "./files";
 import type { PublishedText } from "./review";
 import { publishingHint } from "./disclosure";
-import { membersOnlyReason, type MembersOnlyTest } from "./members-only";
-import { isMinutesPage } from "./minutes";
+import type { FolderRefusal } from "./members-only";
 import { withoutMetadata } from "./image-metadata";
+import type { CleanedPdf, PdfCleaner } from "./published-pdf";
 
 interface Source {
   readonly folder: string;
@@ -33,24 +31,22 @@ interface Source {
   readonly season: Season;
   /** The text of the folder's plain Markdown files, by name. */
   readonly pages: Readonly<Record<string, string>>;
-  /** Whether a text gives away a call that the season withholds. */
-  readonly revealsCall?: (text: string) => boolean;
-  readonly isForMembers?: MembersOnlyTest;
+  readonly folderRefusal?: FolderRefusal;
   readonly contents?: FolderContents;
 }
 
 interface FolderContents {
   /** From the season's folder, with forward slashes. */
   readonly names: readonly string[];
-  /** The cleaned PDFs, by their real paths. */
-  readonly pdfs: ReadonlyMap<string, Uint8Array | undefined>;
+  /** Each cleaned PDF, or the reason for leaving it out, by its real path. */
+  readonly pdfs: ReadonlyMap<string, CleanedPdf | string>;
 }
 
 /** Pages ask for files synchronously, so the PDFs whose names occur in `text` are cleaned beforehand. */
-export async function readFolderContents(folder: string, text: string): Promise<FolderContents> {
+export async function readFolderContents(folder: string, text: string, cleanPdf: PdfCleaner): Promise<FolderContents> {
   const paths = await listFilesUnder(folder);
   const mentioned = nameKey(text.replace(/\\+(?=[^\w\s])/g, "").replace(/(?:%[\da-f]{2})+/gi, safeDecodeUri));
-  const pdfs = new Map<string, Uint8Array | undefined>();
+  const pdfs = new Map<string, CleanedPdf | string>();
   for (const path of paths)
     if (/\.pdf$/i.test(path) && mentioned.includes(nameKey(basename(path))) && statSync(path).size <= BYTES_MAX)
       pdfs.set(realpathSync.native(path), await cleanPdf(readFileSync(path)));
@@ -91,10 +87,6 @@ const isPhoto = (file: string): boolean => /\.(?:png|jpe?g|gif|webp)$/i.test(fil
 
 const markedAsPrivate = "it is marked as private.";
 
-const textComment = /<!--[^]*?(?:-->|$)|%%[^]*?%%/g;
-
-const withoutTextComments = (text: string): string => text.replace(textComment, "");
-
 /** Makes the review list a file again whenever it changes. */
 export const describeVersion = (name: string, bytes: Uint8Array): string =>
   `${name} (${formatSize(bytes.length)}, version ${contentHash([bytes])})`;
@@ -115,13 +107,9 @@ function morePrivateVersion(folder: string, parts: readonly string[], text: stri
     const file = join(folder, path);
     if (!existsSync(file) || !statSync(file).isFile() || statSync(file).size > BYTES_MAX) return false;
     const version = textIn(file);
-    const isMorePrivate =
-      hasPrivateTag(version) ||
-      hasRangeMark(version) ||
-      (isPlainText(file) && withholdsMore(version, text, withoutTextComments));
-    if (!isMorePrivate) return false;
+    if (!isMarkedText(version) && !(isPlainText(file) && hasNewMarks(version, text))) return false;
     const isMarked = isMarkedAsCopyOf(path, own) || isMarkedAsCopyOf(own, path);
-    return isMarked || [version, withoutTextComments(version)].some((each) => sharesMostLines(each, text));
+    return isMarked || [version, version.replace(textComment, "")].some((each) => sharesMostLines(each, text));
   });
 }
 
@@ -134,13 +122,11 @@ export class SeasonFiles {
   /** These fill up as pages are rendered. The maps' keys are paths on the site. */
   readonly copies = new Map<string, Uint8Array>();
   readonly pages = new Map<string, { readonly name: string; readonly markdown: string }>();
-  /** The paths on the disk of the files in `copies`. */
-  readonly originals = new Set<string>();
   readonly descriptions: string[] = [];
   readonly versions: string[] = [];
-  /** The whole of each text file, for the review and for finding doubts. */
+  /** The text of the files in `copies`, for the review and for the gate. */
   readonly texts: PublishedText[] = [];
-  readonly reviewed: ReviewedText[] = [];
+  readonly attached: AttachedText[] = [];
   readonly warnings: string[] = [];
   readonly #source: Source;
   readonly #results = new Map<string, PublishedFile | undefined>();
@@ -168,15 +154,6 @@ export class SeasonFiles {
     return this.#results.get(name);
   }
 
-  /** Whether a file exists, and is marked as private. */
-  isPrivate(written: string): boolean {
-    const name = this.#find(written);
-    const file = join(this.#source.folder, name);
-    if (!existsSync(file) || Object.hasOwn(this.#source.pages, name)) return false;
-    const isSession = this.#source.season.sessions.some(({ fileName }) => fileName === name);
-    return !isSession && this.#refusal(name.split("/"), file) === markedAsPrivate;
-  }
-
   #find(written: string): string {
     const name = posix.normalize(written);
     return findNamedFile(name, this.#source.contents?.names ?? []) ?? name;
@@ -189,7 +166,8 @@ export class SeasonFiles {
     if (session) return { path: sessionPath(path, session.id) };
     if (!existsSync(join(folder, name))) return "it does not exist.";
     const file = realpathSync.native(join(folder, name));
-    if (/\.pdf$/i.test(file) && this.#source.isForMembers?.(join(folder, name))) return `${membersOnlyReason}.`;
+    const closed = this.#source.folderRefusal?.(join(folder, name));
+    if (closed !== undefined) return `${closed}.`;
     const route = relative(realpathSync.native(folder), file);
     const parts = route.split(sep);
     if (leavesFolder(route)) return "it lies outside the season's folder. Copy it there.";
@@ -206,8 +184,6 @@ export class SeasonFiles {
     if (!stats.isFile()) return "it is not a file.";
     const text = stats.size > BYTES_MAX ? "" : textIn(file);
     if (parts.some(hasPrivateTag) || (startsLikeMarkdown(file, text) && isPrivateFile(text))) return markedAsPrivate;
-    if (/\.md$/i.test(file) && parts.length === 1 && isMinutesPage(parts.join(), text))
-      return `it holds minutes. ${publishingHint("minutes")}`;
     if (/\.md$/i.test(file)) return "only the Markdown files beside season.md become pages.";
     if (!isPhoto(file) && !isDrawingPath(file) && !isPlainText(file) && !/\.pdf$/i.test(file))
       return "this kind of file may hide comments or metadata. Export it as a PDF, a PNG or a .txt file, or upload it elsewhere and link to it.";
@@ -217,52 +193,64 @@ export class SeasonFiles {
     if (scriptInDrawing.test(drawing)) return "it contains a script.";
     if (stats.size > BYTES_MAX)
       return `it is larger than ${BYTES_MAX / 1_000_000} MB. Upload it elsewhere and link to it.`;
-    // Only Markdown has blocks for a tag to cover, so any other text is withheld whole.
-    if (hasPrivateTag(text) || hasRangeMark(text)) return markedAsPrivate;
-    if (this.#source.revealsCall?.(text))
-      return `it contains a call's address, number or passcode. ${publishingHint("call-links")}`;
+    if (isMarkedText(text)) return markedAsPrivate;
     const version = text === "" ? undefined : morePrivateVersion(folder, parts, text);
     if (version !== undefined)
       return `“${version}” looks like another version of it, and is more private. Merge the two, or rename one.`;
-    const attachedAs = season.sessions
-      .flatMap(({ readings }) => readings.flatMap((reading) => reading.file ?? []))
-      .map((paper) => join(folder, paper))
-      .filter((path) => existsSync(path) && realpathSync.native(path) === file);
+    const attachedAs = this.#readingPaths(file);
     if (attachedAs.length > 0 && !mayPublish(season, "pdfs"))
       return `attached papers are private. ${publishingHint("pdfs")}`;
-    return attachedAs.some((path) => this.#source.isForMembers?.(path)) ? `${membersOnlyReason}.` : undefined;
+    const closed = attachedAs.map((path) => this.#source.folderRefusal?.(path)).find(Boolean);
+    return closed && `${closed}.`;
   }
 
-  /** Returns a file as it is published, or the reason why it cannot be cleaned. */
-  #cleaned(file: string): Uint8Array | string {
-    if (/\.pdf$/i.test(file)) return this.#source.contents?.pdfs.get(file) ?? uncleanPdfReason;
-    if (isDrawingPath(file)) return cleanDrawing(readFileSync(file)) ?? "it is not well-formed SVG.";
-    if (isPhoto(file))
-      return withoutMetadata(readFileSync(file)) ?? "its metadata cannot be removed. Save it as JPEG or PNG.";
+  /** Returns the paths by which readings name a file as their own. */
+  #readingPaths(file: string): readonly string[] {
+    return this.#source.season.sessions
+      .flatMap(({ readings }) => readings.flatMap((reading) => reading.file ?? []))
+      .map((paper) => join(this.#source.folder, paper))
+      .filter((path) => existsSync(path) && realpathSync.native(path) === file);
+  }
+
+  /** Returns a file as it is published, or the reason why it cannot be. `file` is the real form of `path`. */
+  #cleaned(file: string, path: string): { readonly bytes: Uint8Array; readonly text?: AttachedText } | string {
+    if (/\.pdf$/i.test(file)) {
+      const pdf = this.#source.contents?.pdfs.get(file) ?? "it cannot be read.";
+      if (typeof pdf === "string") return pdf;
+      if (markedPage(pdf) > 0) return `page ${markedPage(pdf)} is marked as private.`;
+      return { bytes: pdf.bytes, text: textOfPdf(path, this.#readingPaths(file).length > 0 ? "paper" : "slides", pdf) };
+    }
+    if (isDrawingPath(file)) {
+      const bytes = cleanDrawing(readFileSync(file));
+      if (!bytes) return "it is not well-formed SVG.";
+      const lines = drawingText(bytes).split("\n");
+      return lines.some(isMarkedText) ? markedAsPrivate : { bytes, text: textOfDrawing(path, lines, textIn(file)) };
+    }
+    if (isPhoto(file)) {
+      const bytes = withoutMetadata(readFileSync(file));
+      return bytes ? { bytes } : "its metadata cannot be removed. Save it as JPEG or PNG.";
+    }
     const text = textIn(file);
     if (text === "" && statSync(file).size > 0) return "it is not plain text.";
     // A static host seldom names an encoding, so a browser needs the byte order mark.
-    return Buffer.from((/[^\0-\x7F]/.test(text) ? "\uFEFF" : "") + withoutTextComments(text));
+    const bytes = Buffer.from((/[^\0-\x7F]/.test(text) ? "\uFEFF" : "") + text);
+    return { bytes, text: { path, kind: "text", lines: splitIntoLines(text) } };
   }
 
   #copy(parts: readonly string[], file: string): PublishedFile | string {
-    const bytes = this.#cleaned(file);
-    if (typeof bytes === "string") return bytes;
-    const name = parts.join("/");
     const original = join(this.#source.folder, ...parts);
+    const cleaned = this.#cleaned(file, original);
+    if (typeof cleaned === "string") return cleaned;
+    const { bytes, text } = cleaned;
+    const name = parts.join("/");
     const path = `${this.#source.path}files/${parts.map(encodeURIComponent).join("/")}`;
     if (this.copies.has(path)) return { path, size: bytes.length };
     this.descriptions.push(`The file ${name} (${formatSize(bytes.length)})`);
     this.versions.push(describeVersion(name, bytes));
-    if (isPlainText(file)) {
-      const written = withLineFeeds(textIn(file));
-      const shown = written.replace(textComment, (comment) => comment.replace(/./g, " "));
-      this.reviewed.push({ path: original, written, shown });
-      this.texts.push({ place: name, lines: shown.split("\n").flatMap((line) => line.trim() || []) });
-      if (shown !== written) this.warnings.push(`${original} is published without its comments.`);
-    }
+    if (text) this.attached.push(text);
+    if (text && text.kind !== "paper")
+      this.texts.push({ place: name, lines: text.lines.flatMap((line) => line.trim() || []), isPlain: true });
     this.copies.set(path, bytes);
-    this.originals.add(original);
     return { path, size: bytes.length };
   }
 

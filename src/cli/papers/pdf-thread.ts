@@ -1,7 +1,8 @@
-// The thread in which the terminal reads a PDF. It is built with the pages, whose copy of pdf.js it shares.
+// The thread in which the terminal and the publisher read a PDF. It shares the pages' copy of pdf.js.
 import { readFile } from "node:fs/promises";
 import { runInThisContext } from "node:vm";
 import { parentPort, workerData } from "node:worker_threads";
+import type { PdfTask } from "../../site/pdf-content";
 import { readPaperContent } from "../../wire/paper-content";
 
 /** pdf.js needs this class in order to load, but uses its values only for drawing. */
@@ -23,8 +24,9 @@ Object.assign(globalThis, { DOMMatrix: UnusedMatrix });
 const { source } = (await import(new URL("pdf-worker-source.js", import.meta.url).href)) as { readonly source: string };
 runInThisContext(source);
 const { getDocument } = await import("pdfjs-dist/legacy/build/pdf.mjs");
+const { bytes, needsText } = workerData as PdfTask;
 const document = await getDocument({
-  data: workerData as Uint8Array,
+  data: bytes,
   useWorkerFetch: false,
   useSystemFonts: true,
   BinaryDataFactory: Resources,
@@ -36,4 +38,4 @@ const document = await getDocument({
       : "This file is damaged, or is not a PDF.",
   );
 });
-parentPort?.postMessage(await readPaperContent(document), []);
+parentPort?.postMessage(await readPaperContent(document, needsText), []);

@@ -1,20 +1,15 @@
-// Reads the text of a PDF in a thread, which keeps pdf.js's polyfills and warnings out of the program.
-import { once } from "node:events";
+// Reads the text of a PDF that is named on the command line.
 import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { Worker } from "node:worker_threads";
 import { errorMessage } from "../../base/errors";
 import type { PaperContent } from "../../reading/guide-check/source-paper";
+import { readPdfContent } from "../../site/pdf-content";
 
 export async function readPdf(path: string): Promise<PaperContent> {
   if (!statSync(path, { throwIfNoEntry: false })?.isFile()) throw new Error(`There is no file ${path}.`);
-  const workerData = new Uint8Array(readFileSync(path));
-  const thread = new Worker(join(__dirname, "webview/pdf-thread.js"), { workerData, stdout: true, stderr: true });
   try {
-    return ((await once(thread, "message")) as [PaperContent])[0];
+    return await readPdfContent(join(__dirname, ".."), { bytes: readFileSync(path), needsText: true });
   } catch (error) {
     throw new Error(`${path}: ${errorMessage(error)}`, { cause: error });
-  } finally {
-    await thread.terminate();
   }
 }

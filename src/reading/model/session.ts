@@ -443,6 +443,8 @@ export interface Season {
   readonly publish?: readonly PrivateMaterial[];
   /** Publishes every built-in guide, and not only those that the sessions use. */
   readonly library?: "all";
+  /** The fingerprints of the doubts that were answered with "This is public", where the text cannot carry the mark. */
+  readonly cleared?: readonly string[];
   /** The Markdown below the front matter. */
   readonly body: string;
   /** Glossary entries shared by all sessions. */

@@ -14,7 +14,7 @@ export const isAskAddress = (text: string): boolean => channelShape.test(text) |
 
 export function parseSiteSettings(
   fields: YamlFields,
-): Pick<Season, "site" | "ask" | "logo" | "accent" | "audience" | "publish" | "library"> {
+): Pick<Season, "site" | "ask" | "logo" | "accent" | "audience" | "publish" | "library" | "cleared"> {
   const matching = (
     name: string,
     shapes: readonly RegExp[],
@@ -45,6 +45,7 @@ export function parseSiteSettings(
   const publish = privateMaterials.filter((material) => listed.includes(material));
   if (new Set(listed).size > publish.length)
     fields.error("publish", `Each entry of "publish" must be one of ${privateMaterials.join(", ")}.`);
+  const cleared = fields.texts("cleared");
   return {
     ...(site !== undefined && { site: site.replace(/(?:\/index\.html|\/*)$/, "/") }),
     ...(ask !== undefined && { ask }),
@@ -53,5 +54,6 @@ export function parseSiteSettings(
     ...(audience && { audience }),
     ...(publish.length > 0 && { publish }),
     ...(library !== undefined && { library: "all" }),
+    ...(cleared.length > 0 && { cleared }),
   };
 }

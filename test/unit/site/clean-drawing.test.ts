@@ -29,6 +29,40 @@ it.each([
   [image("tiff", "II*\0GPS"), '<image href=""/>'],
 ])("reduces %s", (written, published) => expect(clean(inSvg(written))).toBe(inSvg(published)));
 
+it.each([
+  ['<g display="none"><text>a</text></g>', ""],
+  ['<text style="fill: red; display: none">a</text>', ""],
+  ['<text opacity="0.0">a</text><text opacity="0.05">b</text>', '<text opacity="0.05">b</text>'],
+  ['<text>a<tspan visibility="hidden">b</tspan></text>', "<text>a</text>"],
+  [
+    '<style>g .a{display:none}</style><g><a><text class="b a">a</text></a></g>',
+    "<style>g .a{display:none}</style><g><a></a></g>",
+  ],
+  ['<defs><text id="a">a</text></defs><symbol><text>b</text></symbol>', ""],
+  ['<defs><text id="a">a</text></defs><use href="#a" display="none"/>', ""],
+  [
+    '<g visibility="hidden"><text>a</text><text visibility="visible">b</text></g>',
+    '<g visibility="hidden"><text visibility="visible">b</text></g>',
+  ],
+  [
+    '<g display="none"><style>g{}</style><text>a</text><text id="b">b</text></g><use href="#b"/>',
+    '<g display="none"><style>g{}</style><text id="b">b</text></g><use href="#b"/>',
+  ],
+])("removes what %s does not display", (written, published) => expect(clean(inSvg(written))).toBe(inSvg(published)));
+
+// Any of these may cover something else.
+it.each([
+  '<style>.a{display:inline}</style><rect class="a" display="none"/>',
+  '<style>#b{display:inline}.a{display:none}</style><rect id="b" class="a"/>',
+  '<style>rect{display:inline!important}</style><rect style="display:none"/>',
+  '<style>.a{display:none}@media (prefers-color-scheme:dark){.a{display:inline}}</style><rect class="a"/>',
+  '<style>@media print{.a{display:none}}g .a,.a:hover{display:none}</style><rect class="a"/>',
+  '<style>.a{opacity:0;animation:b 1s forwards}</style><rect class="a"/>',
+  '<rect opacity="0"><animate attributeName="opacity" to="1"/></rect>',
+  '<defs><clipPath id="a"><rect opacity="0"/></clipPath><g id="b" clip-path="url(#a)"/></defs><use href="#b"/>',
+  `<defs><pattern id="a"><rect/></pattern></defs><rect style="fill:url(&quot;#a&quot;)"/>`,
+])("keeps all of %s", (content) => expect(clean(inSvg(content))).toBe(inSvg(content)));
+
 it("keeps SVG's and XLink's names under any prefix", () => {
   const svg = `<a:svg xmlns:a="http://www.w3.org/2000/svg" xmlns:b="http://www.w3.org/1999/xlink"><a:use b:href="#c"/></a:svg>`;
   expect(clean(svg)).toBe(svg);

@@ -13,7 +13,7 @@ import {
 import { readSeasonFolder } from "../../../src/site/read-season-folder";
 import { parse } from "../reading/session/session-text";
 import { type Files, readClub, reading, registry, season, session } from "./club-folder";
-import { folderWith } from "./publishable";
+import { folderWith, paperRules } from "./publishable";
 import { pdfSaying } from "../../small-pdf";
 
 const now = Date.UTC(2027, 0);
@@ -37,6 +37,7 @@ async function publish(settings: string, files: Files, copies: readonly Partial<
     redactSeason(source, source.season.audience ?? "public", registry, now),
     registry,
     [],
+    paperRules,
     [],
     chosen,
   );
@@ -183,7 +184,7 @@ describe("a shared note", () => {
 it("a built-in season is published as it is, with nothing to review", async () => {
   const source = await readClub({ "season.md": season("", "We row."), [`${notesPath}.md`]: "## Note ^n-a\n\nMine." });
   const redacted = unredacted(source);
-  const site = await publishableSeason(redacted, registry, [source.season]);
+  const site = await publishableSeason(redacted, registry, [source.season], paperRules);
   expect(site.content).toMatchObject({ isShipped: true, about: "We row.", sessions: source.season.sessions });
   expect(site.texts().flatMap(({ lines }) => lines)).toEqual([]);
   expect(site.disclosure().withheld).toEqual(["1 note"]);
@@ -219,7 +220,7 @@ describe("a guide", () => {
   it("from the group's own folder loses its meeting even on an internal site, and is reviewed as that folder", async () => {
     const folder = folderWith({ "guide.md": minuted });
     const source = redactSeason(await readSeasonFolder(folder, registry), "internal", registry, now);
-    const guide = await publishableGuide(source, registry, []);
+    const guide = await publishableGuide(source, registry, [], paperRules);
     expect(guide.content).toMatchObject({ isListed: false, sessions: [{ id: "s1", number: 0 }] });
     expect(guide.disclosure()).toEqual({ published: [`The guide in ${folder}`, "1 question"], withheld: [] });
     expect(guide.texts().filter(({ lines }) => lines.length > 0)).toEqual([
@@ -253,6 +254,6 @@ it("a session borrows the group's guide to its paper", async () => {
   const paper = reading("boats", "title: Boats, link: https://example.org/boats");
   const guide = await readSeasonFolder(folderWith({ "guide.md": session(2, "Oars.", paper) }), registry);
   const source = redactSeason(await readClub({ "1-a.md": session(1, "Words.", paper) }), "public", registry, now);
-  const { sessions } = (await publishableSeason(source, registry, [], [guide.season])).content;
+  const { sessions } = (await publishableSeason(source, registry, [], paperRules, [guide.season])).content;
   expect(sessions[0]?.borrowed?.map((each) => each.session.id)).toEqual(["s2"]);
 });

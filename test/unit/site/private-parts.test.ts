@@ -51,27 +51,6 @@ it("leaves out an attached text that has the tag, in any encoding, with a warnin
   expect(warnings.match(/\w\.txt(?= is left out: it is marked as private)/g)).toEqual(["a.txt", "b.txt"]);
 });
 
-it("removes the comments from an attached plain text", async () => {
-  const { words, warnings } = await publish(
-    "[a](a.txt) [b](b.txt) [c](c.txt) [d](d.csv) [e](e.txt) [f](f.txt) <!-- public -->",
-    {
-      "a.txt": "PLAIN1 %% the SECRET\nis 3 %%",
-      "b.txt": "PLAIN2 <!-- the SECRET -->",
-      "c.txt": "PLAIN3 is 100%% sure",
-      "d.csv": "1%%,2%%",
-      "e.txt": "<!-- private -->SECRET<!-- /private -->",
-      "f.txt": "<!-- SECRET",
-    },
-  );
-  expect(words).toEqual(["PLAIN1", "PLAIN2", "PLAIN3"]);
-  expect(warnings.match(/\w\.\w+ is published with\w* its comments/g)).toEqual([
-    "a.txt is published without its comments",
-    "b.txt is published without its comments",
-    "d.csv is published without its comments",
-    "f.txt is published without its comments",
-  ]);
-});
-
 it("withholds a note whose passage has left the session, and whatever else a note has copied from there", async () => {
   const selector = [
     { type: "FragmentSelector", value: "section-SECRET" },

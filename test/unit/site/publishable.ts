@@ -1,4 +1,4 @@
-// Runs the publisher up to the point where it would render pages, which needs no build.
+// Runs the publisher up to the point where it would render pages, which needs a build only to read a PDF.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
@@ -8,8 +8,12 @@ import { DoubtError } from "../../../src/site/doubts";
 import { movePrivateText } from "../../../src/site/publishing";
 import { redactSeason } from "../../../src/site/private-text";
 import { publishableSeason } from "../../../src/site/public-season";
+import { pdfCleaner } from "../../../src/site/published-pdf";
 import { createLabRegistry } from "../../../src/site/read-labs";
 import { readSeasonFolder } from "../../../src/site/read-season-folder";
+import { projectRoot } from "../../editor/paths";
+
+export const paperRules = { cleanPdf: pdfCleaner(projectRoot), closed: [] };
 
 /** Returns a temporary folder with these files. */
 export function folderWith(files: Readonly<Record<string, string | Uint8Array>>): string {
@@ -45,7 +49,7 @@ export async function publishable(folder: string, audience: "public" | "internal
   if (source.errors.length > 0) throw new Error(source.errors.join("\n"));
   const redacted = redactSeason(source, audience, registry, Date.UTC(2027, 0));
   if (redacted.doubts.length > 0) throw new DoubtError(redacted.doubts);
-  const site = await publishableSeason(redacted, registry, []);
+  const site = await publishableSeason(redacted, registry, [], paperRules);
   const { season, notes, about } = site.content;
   const text = JSON.stringify([season, [...notes], about, site.copies().map(([, bytes]) => String(bytes))]);
   return { ...site, redacted, text };

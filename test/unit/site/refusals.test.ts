@@ -244,9 +244,9 @@ describe("a website", () => {
   });
 
   it.each([
-    ["public", "members-only/a.pdf", false],
+    ["public", "papers/members-only/a.pdf", false],
     ["public", "other/a.pdf", true],
-    ["internal", "members-only/a.pdf", true],
+    ["internal", "papers/members-only/a.pdf", true],
   ] as const)("that is %s copies a reading's %s when the text links to it: %s", async (audience, name, isCopied) => {
     const folder = seasonWith({
       "season.md": season(`audience: ${audience}\npublish: [pdfs]`),
@@ -278,7 +278,7 @@ describe("a website", () => {
     ["range.csv", "<!-- private -->\nRent\n<!-- /private -->", "marked as private"],
     ["wide.svg", "<\0s\0v\0g\0", "UTF-16"],
     ["paper.pdf", "%PDF-1.4", "attached papers are private"],
-    ["members-only/unattached.pdf", "%PDF-1.4", "only for an internal site"],
+    ["members-only/unattached.pdf", "%PDF-1.4", "never published"],
     ["../../papers/members-only/a.pdf", "%PDF-1.4", "only for an internal site"],
     ["photo.heic", "\0\0\0\x18ftypheic\0\0\0\0mif1heic", "Export it as a PDF"],
   ])("does not copy %s", async (name, text, reason) => {

@@ -14,10 +14,9 @@ export { noteBlocks, parseNotesFile } from "./notes/notes-file";
 export { renderPage, renderPageParts } from "./page/page";
 export { borrowGuides } from "./path/borrow-guides";
 export { outlineOf, outlineSteps } from "./path/outline";
-export { withoutWithdrawnMinutes } from "./minutes/withdrawn-minutes";
 export { doubtsInYaml } from "./publishing/gate";
 export { withMovedText } from "./season/moved-text";
-export { forAudience } from "./publishing/public-minutes";
+export { forAudience } from "./minutes/public-minutes";
 export {
   commentaryAsGuide,
   linesOfRemark,

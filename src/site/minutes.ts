@@ -2,7 +2,7 @@
 import { hasMinutes, minutesLines, plainMinutesAnchor } from "../reading/minutes/minutes-section";
 import { escapeMarkdown } from "../reading/markdown/text-as-markdown";
 import { isMinutesTitle } from "../reading/publishing/minutes-title";
-import { pointComment } from "../reading/publishing/block-roles";
+import { pointComment } from "../reading/minutes/minutes";
 import { guideAuthor } from "../reading/model/point-header";
 import { currentSections } from "../reading/session/sections";
 import type { Session } from "../reading/model/session";

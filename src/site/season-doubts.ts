@@ -18,7 +18,7 @@ import { saysMinutes, saysPrivate } from "../reading/publishing/labels";
 import { withoutCopiedLabels } from "../reading/publishing/note-link-labels";
 import { hasPrivateTag, withoutPrivateTags } from "../reading/publishing/privacy";
 import { isPrivateFile } from "../reading/publishing/private-files";
-import { hasBegun } from "../reading/publishing/public-minutes";
+import { hasBegun } from "../reading/minutes/public-minutes";
 import { remarksFileOf } from "../reading/remarks/attach-remarks";
 import { extractKeptLines } from "../reading/session/kept-lines";
 import type { SessionFile } from "../reading/session/session-file";

@@ -24,11 +24,13 @@ const minutesChangeSchema = z.extend(minutesEntrySchema, {
 export const meetingEditorContract = {
   /** Removes the suggested simulation from the session and its meeting, for the whole group. */
   declineSimulation: { params: z.object({}) },
-  /** Merges any changes into the session's file, and returns the resulting minutes. */
+  /** Merges any changes into the stored minutes, and returns the result unless some of it may be private. */
   syncMinutes: {
     params: z.object({ changes: z.array(minutesChangeSchema) }),
-    result: z.object({ minutes: z.record(z.string(), minutesEntrySchema) }),
+    result: z.object({ minutes: z.optional(z.record(z.string(), minutesEntrySchema)) }),
   },
+  /** Offers to move the season's private text out of its files. */
+  movePrivateText: { params: emptySchema },
   /** Adds the questions to the session as discussion points, skipping duplicates. `now` determines their ids. */
   addPoints: { params: z.object({ questions: z.array(newQuestionSchema), now: z.optional(z.int().check(z.gte(0))) }) },
   /** Gives the page the whole window, or puts the window back. */

@@ -1,14 +1,15 @@
 // Files a recap from the chat as a session's questions and minutes.
 import * as vscode from "vscode";
-import { minutesOfRecap, type PastedRecap, questionsOfRecap } from "../../reading/chat/pasted-recap";
+import { minutesOfRecap, type PastedRecap, questionsOfRecap, refuseMarkedRecap } from "../../reading/chat/pasted-recap";
 import { agendaQuestions } from "../../reading/meeting/agenda";
+import { floorQuestions } from "../../reading/meeting/floor-questions";
 import { type MinutedQuestion, minutedQuestions, noMinutes, readMinutes } from "../../reading/minutes/minutes";
-import { writeMinutes } from "../../reading/minutes/write-minutes";
 import { mainReadings } from "../../reading/path/steps";
 import { publicSession } from "../../reading/publishing/privacy";
 import type { SessionEntry } from "./catalogue";
 import type { SessionLibrary } from "./library";
-import { addQuestionsTo, changeSession } from "./session-file";
+import { changeMinutes } from "./minutes-file";
+import { addQuestionsTo } from "./session-file";
 
 export async function requireSession(library: SessionLibrary, uri: string): Promise<SessionEntry> {
   const entry = await library.session(uri);
@@ -23,16 +24,18 @@ export async function fileRecap(
   recap: Pick<PastedRecap, "topics">,
   shared: readonly MinutedQuestion[],
 ): Promise<void> {
+  refuseMarkedRecap(recap);
   const before = await requireSession(library, uri);
   await addQuestionsTo(library, before, questionsOfRecap(recap, agendaQuestions(before.session)));
   const entry = await requireSession(library, uri);
   const session = publicSession(entry.session);
   const reading = session.paper ?? mainReadings(session)[0]?.id ?? "";
-  await changeSession(library, entry, (source) => {
-    const topics = [...agendaQuestions(session), ...shared, ...minutedQuestions(source)];
+  await changeMinutes(library, entry, (source) => {
+    const minuted = minutedQuestions(source);
+    const topics = [...agendaQuestions(session), ...shared, ...floorQuestions(minuted), ...minuted];
     const minutes = readMinutes(source, topics);
     const entryOf = (id: string) => minutes[id] ?? noMinutes;
-    return minutesOfRecap(recap, { topics, reading, entryOf }).reduce(writeMinutes, source);
+    return minutesOfRecap(recap, { topics, reading, entryOf });
   });
   await library.refresh();
 }

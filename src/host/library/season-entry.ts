@@ -46,8 +46,8 @@ export function seasonEntry(parsed: SeasonContent, location: SeasonLocation, con
   });
   const rendererOf = memoize((session: Session) => typesetting.createNoteRenderer(season, session, labIndex));
   const exported = (session: Session, notes: readonly Note[]) => {
-    const shown = typesetting.withoutWithdrawnMinutes(publicSession(session), notes);
-    return origin === "workspace" ? typesetting.forAudience(shown, season) : shown;
+    const shown = publicSession(session);
+    return origin === "workspace" ? typesetting.forAudience(shown, season, notes) : shown;
   };
   return {
     folder,

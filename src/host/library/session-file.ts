@@ -17,7 +17,7 @@ const files = new SharedTextFiles();
 
 type Parse = (source: string) => Session;
 
-function requireEditable({ origin }: SessionEntry): void {
+export function requireEditable({ origin }: SessionEntry): void {
   if (origin !== "workspace") throw new Error(vscode.l10n.t("The supplied sessions cannot be changed."));
 }
 

@@ -2,15 +2,15 @@
 import { collapseWhitespace, lettersAndDigits } from "../../base/text";
 import { escapeMarkdown } from "../markdown/text-as-markdown";
 import { hashText } from "../hash";
-import type { MinutedQuestion, MinutesChange, MinutesEntry } from "../minutes/minutes";
+import { mayBeMinutes, type MinutedQuestion, type MinutesChange, type MinutesEntry } from "../minutes/minutes";
+import { askedFromFloor } from "../meeting/floor-questions";
 import type { NewQuestion } from "../meeting/question-files";
 import { isSharedQuestionId, sharedQuestionId } from "../model/point-header";
 import { questionKey } from "../model/question-key";
 import { markedOpen, type RecapTopic } from "../meeting/recap";
 import { fixedTopics, paperStopId } from "../meeting/stop-topics";
 import { withMinute } from "../meeting/typed-line";
-import { hasPrivateMarks } from "../publishing/privacy";
-import { minuteLines } from "../meeting/public-recap";
+import { plainLines } from "../meeting/public-recap";
 import { labels, passageFrom, topicHeading } from "./message-format";
 
 /** A question that is still open may have no lines. */
@@ -71,25 +71,30 @@ export function readRecap([first = "", ...lines]: readonly string[], isComplete:
   };
 }
 
-/** A recap has nothing private, unless somebody has edited it in the chat. */
-const isShared = (topic: PastedTopic): boolean => !hasPrivateMarks(topicHeading(topic));
+/** A recap has nothing private unless somebody has edited it in the chat. It is then refused as a whole. */
+export function refuseMarkedRecap({ topics }: Pick<PastedRecap, "topics">): void {
+  const lines = topics.flatMap((topic) => [topicHeading(topic), ...topic.lines]);
+  const marked = lines.find((line) => !mayBeMinutes(line) || !mayBeMinutes(`- ${escapeMarkdown(line)}`));
+  if (marked !== undefined) throw new Error(`This line of the recap looks private. Delete it first: “${marked}”`);
+}
 
 const findByText = (topics: readonly MinutedQuestion[], text: string): MinutedQuestion | undefined =>
   topics.find((topic) => questionKey(topic.text) === questionKey(text));
 
 /**
- * Returns the members' questions in a recap, apart from those shared as notes, which a website may withhold.
+ * Returns the questions in a recap that members sent with a passage, apart from those shared as notes, which a website
+ * may withhold. Any other question may have been typed during the meeting, and so belongs to the minutes.
  * `known` are the session's, one of which may itself contain "asks:".
  */
 export const questionsOfRecap = (
   { topics }: Pick<PastedRecap, "topics">,
   known: readonly MinutedQuestion[],
 ): readonly NewQuestion[] =>
-  topics
-    .filter(isShared)
-    .flatMap(({ text, by, passage, isNote }) =>
-      by === undefined || isNote || findByText(known, topicHeading({ text, by })) ? [] : { text, by, passage },
-    );
+  topics.flatMap(({ text, by, passage, isNote }) =>
+    by === undefined || !passage || isNote || findByText(known, topicHeading({ text, by }))
+      ? []
+      : { text, by, passage },
+  );
 
 interface MinutedSession {
   /** Its questions, with those of the recap, and the other headings that have minutes. */
@@ -103,26 +108,27 @@ interface MinutedSession {
 export function minutesOfRecap(recap: Pick<PastedRecap, "topics">, session: MinutedSession): readonly MinutesChange[] {
   const { reading, entryOf } = session;
   const known = [...session.topics, ...Object.values(fixedTopics)];
-  const linesIn = (id: string): readonly string[] => minuteLines(entryOf(id).text).map(lettersAndDigits);
+  const linesIn = (id: string): readonly string[] => plainLines(entryOf(id).text).map(lettersAndDigits);
   // A recap gathers the tasks from all the stops.
   const anywhere = new Set(known.flatMap(({ id }) => linesIn(id)));
   // The minutes of questions from notes all have the same heading, so it cannot identify them.
   const onNotes = new Set(known.flatMap(({ id }) => (isSharedQuestionId(id) ? linesIn(id) : [])));
   const changes = new Map<string, MinutesChange>();
-  for (const topic of recap.topics.filter(isShared)) {
-    const { text } = topic;
+  for (const topic of recap.topics) {
+    const { text, by, isNote } = topic;
     const label = /^(?:§[\w.]+|(?:Figure|Table|Algorithm|Listing|Page) [\w.]+)(?=: |$)/.exec(text)?.[0];
     const placeId = label && paperStopId(reading, label);
     // A session's second paper has a Figure 1 too.
     const isTaken = changes.has(placeId ?? "") || known.some((each) => each.id === placeId);
     const id = placeId && !isTaken ? placeId : `meeting.${hashText(text)}`;
     const found = findByText(known, topicHeading(topic)) ?? findByText(known, text);
-    const question = found ?? { id: topic.isNote ? sharedQuestionId(hashText(text)) : id, text };
+    const asked = !found && !isNote && by !== undefined ? askedFromFloor({ text, by }).question : undefined;
+    const question = found ?? asked ?? { id: isNote ? sharedQuestionId(hashText(text)) : id, text };
     const base = entryOf(question.id);
-    const own = isSharedQuestionId(question.id) && !(found && topic.isNote) ? onNotes : new Set(linesIn(question.id));
+    const own = isSharedQuestionId(question.id) && !(found && isNote) ? onNotes : new Set(linesIn(question.id));
     const filed = question.id === fixedTopics.general.id ? anywhere : own;
     const added = topic.lines.filter((line) => !filed.has(lettersAndDigits(line))).map(escapeMarkdown);
-    if (added.length === 0) continue;
+    if (added.length === 0 && !asked) continue;
     const minutes = added.reduce(withMinute, (changes.get(question.id) ?? base).text);
     changes.set(question.id, { ...base, text: minutes, question: { id: question.id, text: question.text }, base });
   }

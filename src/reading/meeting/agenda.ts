@@ -111,6 +111,8 @@ export interface Agenda {
   readonly publishesMinutes?: boolean;
   /** The path of the group's logo in the season's folder. */
   readonly logo?: string | undefined;
+  /** For the session's owner: "FILE:LINE: reason" for the first line that keeps its own prose out of the meeting. */
+  readonly doubt?: string;
   /** Present if the user can change the session's file. */
   readonly file?: { readonly slides: string; readonly recording: string; readonly pointPrefix: string };
 }

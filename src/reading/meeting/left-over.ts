@@ -3,13 +3,14 @@ import type { Public } from "../publishing/privacy";
 import { recapOf } from "./public-recap";
 import type { Session } from "../model/session";
 import { agendaQuestions } from "./agenda";
+import { floorQuestions } from "./floor-questions";
 import { minutedQuestions, noMinutes, readMinutes } from "../minutes/minutes";
 import { carriedOver, type LeftOver } from "./recap";
 
 /** Without minutes, as on a site that withholds them, nothing says which questions were answered. */
 export function leftOverFrom(session: Public<Session>): LeftOver | undefined {
-  const questions = agendaQuestions(session);
   const minuted = minutedQuestions(session.body);
+  const questions = [...agendaQuestions(session), ...floorQuestions(minuted)];
   const minutes = readMinutes(session.body, [...questions, ...minuted]);
   if (Object.keys(minutes).length === 0) return undefined;
   const stops = questions.map((question) => ({ ...question, question }));

@@ -5,21 +5,17 @@ import { isFromMember, isSharedQuestionId } from "../model/point-header";
 import { uniqueBy } from "../../base/maps";
 import { unescapeMarkdown } from "../markdown/text-as-markdown";
 import { allBlocks, linesOfBlock, readBlocks, splitIntoLines } from "../markdown/block-model";
-import type { MinutedQuestion, MinutesEntry } from "../minutes/minutes";
+import { mayBeMinutes, type MinutedQuestion, type MinutesEntry } from "../minutes/minutes";
 import { questionKey } from "../model/question-key";
 import type { Recap, RecapTopic } from "./recap";
 import type { Stop } from "./running-order";
 import { fixedTopics } from "./stop-topics";
 import { actionPrefix, openPrefix } from "./typed-line";
-import { withoutHeadingsInNote } from "../publishing/heading-links";
 import { hasPrivateMarks, hasPrivateTag, type Public } from "../publishing/privacy";
-import { publicText } from "../publishing/private-text";
-import { nothingKnown } from "../publishing/withheld-passages";
 
-/** Returns minutes as lines of plain text, without pictures and without anything private. */
-export function minuteLines(minutes: string): readonly string[] {
-  const shown = withoutHeadingsInNote(publicText(minutes), nothingKnown);
-  const text = replaceSpans(shown, readLinks(shown), ({ kind }) => (kind === "picture" ? "" : undefined));
+/** Returns Markdown as lines of plain text, without its pictures. */
+export function plainLines(markdown: string): readonly string[] {
+  const text = replaceSpans(markdown, readLinks(markdown), ({ kind }) => (kind === "picture" ? "" : undefined));
   const pictures = allBlocks(readBlocks(text)).filter((block) => block.kind === "fence" && block.info === "lab");
   const omitted = new Set(pictures.flatMap(linesOfBlock));
   return splitIntoLines(text)
@@ -27,6 +23,9 @@ export function minuteLines(minutes: string): readonly string[] {
     .map((line) => unescapeMarkdown(line.trim().replace(/^(?:[-*+]|#{2,})(?: +|$)/, "")))
     .filter(Boolean);
 }
+
+/** Returns the lines of a stop's minutes, or none at all if any of them may be private. */
+export const minuteLines = (minutes: string): readonly string[] => (mayBeMinutes(minutes) ? plainLines(minutes) : []);
 
 export const isLeftOpen = (minutes: string): boolean =>
   minuteLines(minutes).some((line) => openPrefix.test(line) || /(?:^|[;,.:(—–-]\s*)still open\W*$/i.test(line));

@@ -8,12 +8,12 @@ import { questionKey } from "../model/question-key";
 import { publicNotes } from "../publishing/public-notes";
 import type { AgendaQuestion } from "./agenda";
 import { isOnAgenda } from "./agenda-notes";
-import { minuteLines } from "./public-recap";
+import { plainLines } from "./public-recap";
 import { withoutAnswers } from "../model/asked-question";
 
 function questionOf({ id, body, askedBy, citation, target }: Note): AgendaQuestion {
   const quotation = citation?.quotation ?? target.quote?.exact;
-  const text = minuteLines(withoutAnswers(body)).join(" ");
+  const text = plainLines(withoutAnswers(body)).join(" ");
   return {
     id: sharedQuestionId(id),
     // An area has no quotation, so its place leads the meeting to it.

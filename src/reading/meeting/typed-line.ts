@@ -1,5 +1,4 @@
 // Interprets what the leader types in a meeting's one line, and finds the place that a question names.
-import { hasPrivateMarks, hasPrivateTag } from "../publishing/privacy";
 
 export type TypedLine =
   | { readonly kind: "empty" }
@@ -86,18 +85,15 @@ export function parseLine(typed: string, isCounting = false, members: readonly s
   if (isCounting && /^\d{1,3}([\s,]+\d{1,3}){2}$/.test(text))
     return { kind: "count", hands: text.split(/[\s,]+/).map(Number) };
   const asked = splitAsker(text, members);
-  const isMinute = openPrefix.test(text) || actionPrefix.test(text) || hasPrivateMarks(text);
+  const isMinute = openPrefix.test(text) || actionPrefix.test(text);
   const isQuestion = asked.text.length <= questionLengthMax && !text.includes("\n") && questionPattern.test(asked.text);
   return isQuestion && !isMinute ? { kind: "question", ...asked } : { kind: "minutes", text };
 }
 
-/** Appends each line of `typed` as a list item. If any is private, the first takes the tag and holds the others. */
+/** Appends each line of `typed` as a list item. */
 export function withMinute(minutes: string, typed: string): string {
   const lines = typed.split("\n").flatMap((line) => (line.trim() === "" ? [] : line.trim().replace(/^[-*] +/, "")));
-  const tag = hasPrivateTag(typed) && !hasPrivateTag(lines[0] ?? "") ? " #private" : "";
-  const items = lines.map((line, at) =>
-    at === 0 ? `- ${line}${tag}` : `${hasPrivateTag(typed) ? "  " : ""}- ${line}`,
-  );
+  const items = lines.map((line) => `- ${line}`);
   const before = minutes.trimEnd();
   return [...(before === "" ? [] : [before.endsWith("```") ? `${before}\n` : before]), ...items].join("\n");
 }

@@ -12,9 +12,9 @@ import {
 } from "../markdown/block-model";
 import { findFrontMatter } from "../markdown/front-matter";
 import { mergeNoteBodies } from "../merge-bodies";
-import { findComments } from "../publishing/comments";
-import { pointComment } from "../publishing/block-roles";
-import { withoutNewPrivateText } from "../publishing/private-text";
+import { passesGate } from "../publishing/gate";
+import { hasNoteLink } from "../publishing/note-link-labels";
+import { hasPrivateTag } from "../publishing/privacy";
 import { isMinutesTitle, opensMinutes } from "../publishing/minutes-title";
 
 export interface MinutesEntry {
@@ -38,6 +38,14 @@ export interface MinutesChange extends MinutesEntry {
 }
 
 export const noMinutes: MinutesEntry = { text: "", answered: false };
+
+export const pointComment = /^\s*<!--\s*point:\s*([\w.-]+?)(\s+answered)?\s*-->\s*$/;
+
+/**
+ * Whether a text may be shown to the room and written to the minutes. A group's folder refuses the tag even in code,
+ * and the label of a link to a note may repeat that note.
+ */
+export const mayBeMinutes = (text: string): boolean => passesGate(text) && !hasPrivateTag(text) && !hasNoteLink(text);
 
 interface Subsection extends MinutesEntry {
   readonly point: string | undefined;
@@ -145,24 +153,11 @@ export function escapeMinutes(text: string): string {
             (indent) => (lines[at - 1]?.trim() && !/^\s*[-*+]( |$)/.test(lines[at - 1] ?? "") ? "\n" : "") + indent,
           ),
   );
-  return withBlocksClosed(contained.join("\n"));
+  return withFenceClosed(contained.join("\n").trimEnd());
 }
 
-export const withBlocksClosed = (text: string): string => withCommentsEnded(withFenceClosed(text.trimEnd()));
-
-/** An open comment would hide the minutes below. "<!--" is more likely an arrow, and "%%" an unfinished aside. */
-function withCommentsEnded(text: string): string {
-  const open = findComments(text).find(({ isClosed }) => !isClosed);
-  if (!open) return text;
-  if (open.opening === "%%") return `${text}\n%%`;
-  return withCommentsEnded(`${text.slice(0, open.from)}\\${text.slice(open.from)}`);
-}
-
-/** Returns the part of an edit that goes to the session's file, which takes no new comment or private line. */
-export const sharedMinutes = ({ text, answered, base }: MinutesChange): MinutesEntry => ({
-  text: escapeMinutes(withoutNewPrivateText(withBlocksClosed(text), base.text)),
-  answered,
-});
+/** Returns an entry as it will be read back from its file. */
+export const asStored = ({ text, answered }: MinutesEntry): MinutesEntry => ({ text: escapeMinutes(text), answered });
 
 /** Three-way merge, line by line. If both sides changed a line, both versions are kept. */
 export function mergeMinutes(base: MinutesEntry, ours: MinutesEntry, theirs: MinutesEntry): MinutesEntry {

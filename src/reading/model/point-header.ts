@@ -28,6 +28,13 @@ export const sharedQuestionHeading = "A question from a member’s notes";
 
 export const isSharedQuestionId = (id: string): boolean => id.startsWith(sharedPrefix);
 
+const floorPrefix = "floor.members.";
+
+/** Returns the id of a question that was asked during a meeting, and so exists only in its minutes. */
+export const floorQuestionId = (hash: string): string => floorPrefix + hash;
+
+export const isFloorQuestionId = (id: string): boolean => id.startsWith(floorPrefix);
+
 /** A question without a name is a member's if it is in their group, or is a meeting's draft. */
 export const isFromMember = ({ id, by }: { readonly id: string; readonly by?: string | undefined }): boolean =>
   by === undefined ? /\.members\.|^draft-/.test(id) : by !== guideAuthor;

@@ -53,4 +53,5 @@ const minutesTitle =
 export const saysMinutes = (title: string): boolean => minutesTitle.test(title);
 
 export const looksLikeMinutes = (line: string): boolean =>
-  /minutes|meeting notes/i.test(line) && (saysMinutes(titleOf(line)) || /^[\s>]*\\?\[!minutes\]/i.test(line));
+  /^[\s>]*<!--\s*point:/i.test(line) ||
+  (/minutes|meeting notes/i.test(line) && (saysMinutes(titleOf(line)) || /^[\s>]*\\?\[!minutes\]/i.test(line)));

@@ -12,7 +12,7 @@ import { mayPublish } from "../../reading/publishing/audience";
 import { callService } from "../../reading/publishing/calls";
 import { callOf } from "../../reading/publishing/location";
 import type { SiteContent } from "../content";
-import { hasBegun } from "../../reading/publishing/public-minutes";
+import { hasBegun } from "../../reading/minutes/public-minutes";
 import { formatSize } from "../season-files";
 import { Icon } from "../../views/icon";
 import { assignedReadings, type Entry, isInstruction, readerUrl } from "./guides";

@@ -1,17 +1,13 @@
-// A question from the floor is a draft until its file has been written. On a page without files, it remains one.
-import { hashText } from "../../reading/hash";
+// A question that is added in a meeting is a draft until a file has it. On a page without files, it remains one.
 import type { Agenda, AgendaQuestion } from "../../reading/meeting/agenda";
-import type { NewQuestion } from "../../reading/meeting/question-files";
+import { floorQuestions } from "../../reading/meeting/floor-questions";
 import { questionKey } from "../../reading/model/question-key";
 import { parseLabReference } from "../../reading/model/destination";
 import type { DraftStore } from "../../wire/drafts/draft-store";
 
-const draftIdPrefix = "draft-";
-
-export const draftIdOf = ({ text }: NewQuestion): string => draftIdPrefix + hashText(text);
-
-/** Returns the agenda's questions, followed by the drafted ones. */
-export function allQuestions({ questions }: Agenda, drafts: DraftStore): readonly AgendaQuestion[] {
+/** Returns the agenda's questions, then those from the floor, and then the drafted ones. */
+export function allQuestions(agenda: Agenda, drafts: DraftStore): readonly AgendaQuestion[] {
+  const questions = [...agenda.questions, ...floorQuestions(agenda.minuted)];
   const drafted = drafts.all("point").map(({ key, text, by, passage, lab }) => ({
     id: key,
     text,

@@ -1,30 +1,42 @@
 // What Enter does with the text in the bottom line. The text is a draft until then, so a crash does not lose it.
 import { citingDetour, detourTo } from "../../reading/meeting/detour";
-import { shownMinutes } from "../../reading/meeting/private-minutes";
 import { recapStop, type Stop } from "../../reading/meeting/running-order";
 import { parseLine, splitLastMinute, withMinute } from "../../reading/meeting/typed-line";
-import { hasPrivateMarks } from "../../reading/publishing/privacy";
+import { mayBeMinutes } from "../../reading/minutes/minutes";
+import type { DraftOf } from "../../wire/drafts/draft";
 import { announce } from "../ui/status";
 import type { Meeting } from "./use-meeting";
 
 /** Stored drafts are found by this type and key, so neither may change. */
-const emptyLine = { type: "question", key: "agenda", text: "", by: "" } as const;
+const emptyLine: DraftOf<"question"> = { type: "question", key: "agenda", text: "", by: "" };
+
+export const savedAsNote = "That looked private, so it is in your notes instead of the minutes.";
 
 export function bottomLineOf(meeting: Meeting) {
   const { drafts, minutes, stop, isOverview } = meeting;
   const draft = drafts.get("question", emptyLine.key) ?? emptyLine;
   const isCounting = stop.question?.hands !== undefined && !isOverview && !meeting.view.isRevealed;
-  const typed = parseLine(draft.text, isCounting, meeting.members);
   const filedUnder = isOverview ? recapStop : stop;
-  const setText = (text: string): void => (text === "" ? drafts.discard(draft) : void drafts.put({ ...draft, text }));
+  const isNoting = draft.audience === "personal";
   const minute = citingDetour(draft.text, isOverview ? undefined : meeting.progress.detour);
-  const addToMinutes = (): void => {
-    const shown = shownMinutes(minutes.entry(filedUnder.id).text);
-    meeting.edit(filedUnder, { text: shown.restore(withMinute(shown.text, minute)) });
-    minutes.movePrivateLines();
+  const extended = withMinute(minutes.entry(filedUnder.id).text, minute);
+  const isNote = isNoting || (draft.text.trim() !== "" && ![draft.text, extended].every(mayBeMinutes));
+  const typed = isNote ? ({ kind: "note" } as const) : parseLine(draft.text, isCounting, meeting.members);
+  const clear = (): void => drafts.discard(emptyLine);
+  const setText = (text: string): void => {
+    const current = drafts.get("question", emptyLine.key) ?? emptyLine;
+    if (text === "" && current.audience !== "personal") clear();
+    else void drafts.put({ ...current, text });
   };
+  const startNote = (): void => void drafts.put({ ...draft, audience: "personal" });
+  const addToNotes = (): void => {
+    if (draft.text.trim() === "") return;
+    minutes.addNote(draft.text, filedUnder);
+    announce(isNoting ? "Saved in your notes." : savedAsNote);
+  };
+  const addToMinutes = (): void => meeting.edit(filedUnder, { text: extended });
   const ask = (text: string, by: string): void => {
-    const id = meeting.add({ text, by: by || (draft.by ?? "") }, isOverview ? undefined : stop.id);
+    const id = meeting.ask({ text, by: by || (draft.by ?? "") }, isOverview ? undefined : stop.id);
     if (isOverview) meeting.select({ id });
     else meeting.openFromFloor(id);
   };
@@ -33,8 +45,10 @@ export function bottomLineOf(meeting: Meeting) {
     switch (typed.kind) {
       case "empty":
         return isOverview ? { hint: "", act: meeting.forward.act } : { hint: "" };
+      case "note":
+        return { hint: draft.text === "" ? "back to the minutes" : "add to my notes", act: addToNotes };
       case "minutes":
-        return { hint: hasPrivateMarks(draft.text) ? "add to my notes" : "add to the minutes", act: addToMinutes };
+        return { hint: "add to the minutes", act: addToMinutes };
       case "count":
         return { hint: "count the hands", act: () => meeting.set({ hands: typed.hands }) };
       case "question":
@@ -54,8 +68,7 @@ export function bottomLineOf(meeting: Meeting) {
     announce(`Moved the last line to the previous stop: ${to.label}.`);
   };
   const isOneItem = last !== "" && !/\n\S/.test(last);
-  // A private mark may cover lines other than its own.
-  const canMove = isOneItem && !hasPrivateMarks(rest + last);
-  const moveBack = previous && canMove ? () => moveLastBack(previous) : undefined;
-  return { ...enter(), moveBack, text: draft.text, typed, isCounting, filedUnder, addToMinutes, setText };
+  const moveBack = previous && isOneItem ? () => moveLastBack(previous) : undefined;
+  const edits = { addToMinutes, setText, clear, startNote };
+  return { ...enter(), ...edits, moveBack, text: draft.text, typed, isCounting, filedUnder };
 }

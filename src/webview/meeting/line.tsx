@@ -1,15 +1,14 @@
 // The bar at the bottom of the shared screen: the one line in which the leader types, and the keys that move on.
 import type { JSX } from "preact";
-import { useLayoutEffect, useRef, useState } from "preact/hooks";
+import { useLayoutEffect, useRef } from "preact/hooks";
 import { splitMessages } from "../../reading/chat/copied-chat";
 import { labels } from "../../reading/chat/message-format";
 import { pastedLengthMax } from "../../reading/chat/pasted-messages";
-import { type ShownMinutes, shownMinutes } from "../../reading/meeting/private-minutes";
-import { hasPrivateMarks } from "../../reading/publishing/privacy";
 import { Icon } from "../../views/icon";
 import { isTyping, shortcutKey } from "../platform/shortcuts";
 import { Button, IconButton } from "../ui/button";
 import { bottomLineOf } from "./line-actions";
+import { MinutesEditor, saveMarkedEdit } from "./minutes-editor";
 import { stopEditFor } from "./stop-edits";
 import { useKeys } from "./use-keys";
 import type { Meeting } from "./use-meeting";
@@ -20,33 +19,46 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   const line = bottomLineOf(meeting);
   const { isEditing = false } = progress;
   useLayoutEffect(() => (isEditing ? undefined : field.current?.focus()), [stop.id, isOverview, progress]);
+  // The page may have closed while the box was open.
+  useLayoutEffect(() => void meeting.drafts.opened.then(() => saveMarkedEdit(meeting, line.filedUnder)), []);
   const { typed } = line;
-  /** Empties the line before the screen moves. Anything but a command is kept as minutes. */
+  const isNote = typed.kind === "note";
+  /** Empties the line before the screen moves. Anything but a command or a note is kept as minutes. */
   const move = (act: () => void) => (): void => {
     field.current?.focus();
-    if (typed.kind === "minutes" || typed.kind === "question" || (typed.kind === "find" && typed.query && !line.act))
+    if (isNote) line.act?.();
+    else if (
+      typed.kind === "minutes" ||
+      typed.kind === "question" ||
+      (typed.kind === "find" && typed.query && !line.act)
+    )
       line.addToMinutes();
-    line.setText("");
+    line.clear();
     act();
   };
   const goOn = move(typed.kind === "count" ? () => meeting.set({ hands: typed.hands, step: 1 }) : forward.act);
   const toggleOverview = move(() => (isOverview ? meeting.open(stop.id) : meeting.select(stop)));
   const toggleEditor = (): void => meeting.set({ isEditing: !isEditing });
   const endSearch = (): void => {
-    line.setText("");
+    line.clear();
     meeting.set({ detour: undefined });
   };
   const enter = (): void => {
     line.act?.();
     // A search stays for the next match, until typing replaces it.
     if (typed.kind === "find" || !line.act) field.current?.select();
-    else line.setText("");
+    else line.clear();
+  };
+  const startNote = (): void => {
+    meeting.set({ isEditing: false });
+    line.startNote();
   };
   /** Several lines on the overview, or a chat's messages anywhere, are for the paste box. */
   const onPaste = (event: ClipboardEvent): void => {
     const pasted = event.clipboardData?.getData("text/plain").trim() ?? "";
     const isOurs = [labels.question, labels.recap].some((label) => pasted.startsWith(label));
     if (
+      isNote ||
       !pasted.includes("\n") ||
       !(isOverview || isOurs || splitMessages(pasted.slice(0, pastedLengthMax)).some(({ sender }) => sender))
     )
@@ -56,10 +68,12 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   };
   useKeys((event, isLineEmpty) => {
     const { key, shiftKey, ctrlKey, metaKey, target } = event;
+    if ((ctrlKey || metaKey) && key === "Enter") return isNote ? enter : startNote;
     if (ctrlKey || metaKey) return shortcutKey(event) === "f" && !shiftKey ? move(() => line.setText("/")) : undefined;
     if (key === "PageDown") return goOn;
     if (key === "PageUp" && shiftKey) return isEditing ? undefined : line.moveBack;
     if (key === "PageUp") return move(meeting.back);
+    if (key === "Escape" && isNote && !isEditing) return enter;
     if (key === "Escape" && typed.kind === "find") return endSearch;
     if (key === "Escape" && !document.querySelector(":popover-open")) return isEditing ? toggleEditor : toggleOverview;
     if (key === "Enter" && target === field.current)
@@ -99,10 +113,10 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
         id="meeting-line"
         ref={field}
         rows={1}
-        aria-label="Minutes, a question or a place"
+        aria-label={isNote ? "Note to myself" : "Minutes, a question or a place"}
         aria-describedby="meeting-hint"
-        placeholder={placeholderOf(meeting, line.isCounting)}
-        class={maskIfPrivate(line.text)}
+        placeholder={isNote ? "A note to yourself. The room sees only dots" : placeholderOf(meeting, line.isCounting)}
+        class={isNote && line.text !== "" ? "masked" : undefined}
         value={line.text}
         onPaste={onPaste}
         onInput={({ currentTarget }) => line.setText(currentTarget.value)}
@@ -110,6 +124,11 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
       <button type="button" id="meeting-hint" hidden={line.hint === ""} onClick={enter}>
         {line.act && <kbd>Enter</kbd>} {line.hint}
       </button>
+      {line.hint === "" && !isEditing && (
+        <Button variant="link" title="Hides what you type, and saves it in your notes (Ctrl+Enter)" onClick={startNote}>
+          Note to myself
+        </Button>
+      )}
       {line.hint === "" && minutes.entry(line.filedUnder.id).text !== "" && (
         <Button variant="link" aria-expanded={isEditing} onClick={toggleEditor}>
           <Icon name="minutes" /> Edit <kbd aria-hidden="true">↑</kbd>
@@ -132,9 +151,6 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   );
 }
 
-/** The room is watching. */
-const maskIfPrivate = (text: string): string => (hasPrivateMarks(text) ? "masked" : "");
-
 function placeholderOf({ isOverview, stop, source }: Meeting, isCounting: boolean): string {
   if (isOverview) return "Paste the chat’s questions here, or type one";
   if (isCounting) return "Type the three counts, such as “4 2 1”";
@@ -142,46 +158,4 @@ function placeholderOf({ isOverview, stop, source }: Meeting, isCounting: boolea
   return source.paper
     ? "Minutes, “@Name: a question?”, “To do: a task”, “fig 3” or “/search”"
     : "Minutes, “@Name: a question?” or “To do: a task”";
-}
-
-type EditorProps = Readonly<{ meeting: Meeting; stop: Meeting["stop"]; close: () => void }>;
-
-function MinutesEditor({ meeting, stop, close }: EditorProps): JSX.Element {
-  const { minutes } = meeting;
-  const { text: whole } = minutes.entry(stop.id);
-  // A line that is being typed stays in the box when it gets its tag. Otherwise, the rest of it would be public.
-  const [typed, setTyped] = useState<ShownMinutes & { readonly whole: string }>();
-  const { text, restore } = typed?.whole === whole ? typed : shownMinutes(whole);
-  const type = (edited: string): void => {
-    setTyped({ text: edited, restore, whole: restore(edited) });
-    meeting.edit(stop, { text: restore(edited) });
-  };
-  const field = useRef<HTMLTextAreaElement>(null);
-  useLayoutEffect(() => {
-    field.current?.focus();
-    return () => minutes.movePrivateLines();
-  }, []);
-  const status = {
-    saved: "Saved in the group’s folder.",
-    saving: "Saving…",
-    draft: "A draft, kept on this device only.",
-    failed: "",
-  };
-  return (
-    <div class="meeting-minutes">
-      <textarea
-        ref={field}
-        rows={4}
-        aria-label="Minutes of this stop"
-        class={maskIfPrivate(text)}
-        value={text}
-        onInput={({ currentTarget }) => type(currentTarget.value)}
-      />
-      {status[minutes.status.kind]}{" "}
-      {hasPrivateMarks(text) && "Private text is hidden, and moves to your notes when you close this box. "}
-      <Button variant="link" onClick={close}>
-        Close <kbd>Esc</kbd>
-      </Button>
-    </div>
-  );
 }

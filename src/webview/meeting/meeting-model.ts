@@ -36,7 +36,7 @@ export interface ScreenProps extends Pick<Material, "askedAt"> {
 export type MeetingLinks = Partial<Record<"slides" | "recording", string>>;
 
 export interface MinutesActions {
-  readonly minutes: Pick<MinutesStore, "entry" | "movePrivateLines" | "status" | "sync">;
+  readonly minutes: Pick<MinutesStore, "entry" | "addNote" | "status" | "sync">;
   readonly edit: (question: MinutedQuestion, change: Partial<MinutesEntry>) => void;
 }
 
@@ -60,8 +60,11 @@ export interface MeetingActions {
   readonly finish: (links: RpcParams<typeof meetingEditorContract, "finishMeeting">) => Promise<string>;
   /** Opens the view at a stop. The default is the current one, or else the overview. */
   readonly turnTo: (point?: string) => void;
-  /** Adds a question unless the agenda has it, and returns its id. `at` is the stop at which it was asked. */
-  readonly add: (question: NewQuestion, at: string | undefined) => string;
+  /** Puts a member's question on the agenda unless it is there already, and returns its id. */
+  readonly add: (question: NewQuestion) => string;
+  /** Like `add`, but the question goes only into the minutes. `at` is the stop at which it was asked. */
+  readonly ask: (question: Pick<NewQuestion, "text" | "by">, at: string | undefined) => string;
+  readonly movePrivateText: () => void;
   readonly fillWindow: (isOn: boolean) => void;
   readonly restartClock: () => void;
   /** Ends the meeting on a page that has nothing personal, because the screen may still be shared. */

@@ -1,21 +1,20 @@
-// Holds the minutes as they are typed. Each question's text is a draft until it has been merged into the session's
-// file. If the page has no file to write to, it remains a draft. So does text with a new private line, until
-// that line has become a note.
+// Holds the minutes as they are typed. Each question's text is a draft until it has been merged into its file. It
+// remains one if the page has no file to write to, or may not show what that file holds.
 import { errorMessage } from "../../base/errors";
 import {
-  escapeMinutes,
+  asStored,
+  mayBeMinutes,
   mergeMinutes,
   type MinutedQuestion,
   type Minutes,
   type MinutesChange,
   type MinutesEntry,
   noMinutes,
-  sharedMinutes,
 } from "../../reading/minutes/minutes";
-import { notesFromMinutes } from "../../reading/meeting/private-minutes";
 import type { NoteContent } from "../../reading/model/note";
 import type { DraftStore } from "../../wire/drafts/draft-store";
 import { Queue } from "../../wire/queue";
+import { noteToMyself } from "./note-to-myself";
 
 type SaveStatus =
   | { readonly kind: "saved" | "saving" | "draft" }
@@ -23,8 +22,8 @@ type SaveStatus =
 
 interface StoreOptions {
   readonly drafts: DraftStore;
-  /** Undefined if there is no file to write to. */
-  readonly save: ((changes: MinutesChange[]) => Promise<Minutes>) | undefined;
+  /** Undefined if there is no file to write to. Resolves to undefined if the stored minutes are withheld. */
+  readonly save: ((changes: MinutesChange[]) => Promise<Minutes | undefined>) | undefined;
   /** Must store the note, or a draft of it, before it returns. */
   readonly addNote: (note: NoteContent) => void;
   readonly onChange: () => void;
@@ -32,10 +31,7 @@ interface StoreOptions {
 
 const isSame = (one: MinutesEntry, other: MinutesEntry): boolean =>
   one.text === other.text && one.answered === other.answered;
-const isUnsaved = (draft: MinutesChange): boolean =>
-  !isSame(draft, draft.base) && !isSame(sharedMinutes(draft), draft.base);
-
-const hasWithheldLines = (draft: MinutesChange): boolean => sharedMinutes(draft).text !== escapeMinutes(draft.text);
+const isUnsaved = (draft: MinutesChange): boolean => !isSame(draft, draft.base) && !isSame(asStored(draft), draft.base);
 
 export class MinutesStore {
   readonly #options: StoreOptions;
@@ -44,13 +40,17 @@ export class MinutesStore {
   readonly #asTyped = new Map<string, MinutesChange>();
   readonly #queue = new Queue();
   #failure: string | undefined;
+  #isWithheld = false;
 
   constructor(saved: Minutes, options: StoreOptions) {
     this.#options = options;
     this.#saved = saved;
     options.drafts.subscribe(options.onChange);
     void options.drafts.opened.then(() => {
-      this.movePrivateLines();
+      for (const draft of options.drafts.all("minutes").filter(({ text }) => !mayBeMinutes(text))) {
+        this.addNote(draft.text, draft.question);
+        options.drafts.discard(draft);
+      }
       return options.drafts.all("minutes").length > 0 ? this.sync() : undefined;
     });
   }
@@ -67,20 +67,16 @@ export class MinutesStore {
     return { kind: "failed", reason: "The draft could not be stored. Copy the minutes before you leave." };
   }
 
+  /** The new text must satisfy `mayBeMinutes`. */
   edit({ id, text }: MinutedQuestion, change: Partial<MinutesEntry>): void {
     const base = this.#change(id)?.base ?? this.#saved[id] ?? noMinutes;
     this.#keep({ ...this.entry(id), ...change, question: { id, text }, base });
     this.#options.onChange();
   }
 
-  /** Turns the private lines that were typed into notes. Call it when the typing is over. */
-  movePrivateLines(): void {
-    const { drafts, addNote, onChange } = this.#options;
-    for (const draft of drafts.all("minutes").filter(hasWithheldLines)) {
-      for (const note of notesFromMinutes(draft)) addNote(note);
-      this.#keep({ ...draft, ...sharedMinutes(draft) });
-      onChange();
-    }
+  /** Saves a text as a personal note, instead of as minutes. */
+  addNote(text: string, stop: MinutedQuestion): void {
+    this.#options.addNote(noteToMyself(text, stop));
   }
 
   /** Saves what is unsaved, and takes in outside edits. Never rejects: a failure appears in `status`. */
@@ -90,7 +86,10 @@ export class MinutesStore {
       await drafts.opened;
       const sent = save ? [...drafts.all("minutes")] : [];
       try {
-        this.#rebase(save ? await save(sent) : this.#saved, sent);
+        const saved = save ? await save(sent) : this.#saved;
+        this.#isWithheld = saved === undefined;
+        if (saved) this.#rebase(saved, sent);
+        else this.#showOnlyDrafts(sent);
         this.#failure = undefined;
       } catch (error) {
         this.#failure = `Not saved. ${errorMessage(error)}`;
@@ -105,13 +104,21 @@ export class MinutesStore {
 
   #keep(change: MinutesChange): void {
     const draft = { ...change, type: "minutes", key: change.question.id } as const;
-    if (isUnsaved(change) || hasWithheldLines(change)) {
+    if (isUnsaved(change) || this.#isWithheld) {
       this.#asTyped.delete(draft.key);
       void this.#options.drafts.put(draft);
     } else {
       this.#asTyped.set(draft.key, change);
       this.#options.drafts.discard(draft);
     }
+  }
+
+  /** Forgets the stored minutes, and records that `sent` is among them. */
+  #showOnlyDrafts(sent: readonly MinutesChange[]): void {
+    this.#saved = {};
+    this.#asTyped.clear();
+    for (const change of sent.filter(isUnsaved))
+      this.#keep({ ...(this.#change(change.question.id) ?? change), base: asStored(change) });
   }
 
   /** Reapplies whatever was typed since `sent` to the minutes that are now in the file. */
@@ -122,8 +129,8 @@ export class MinutesStore {
       const base = saved[id] ?? noMinutes;
       const change = sent.find(({ question }) => question.id === id);
       if (!change && isSame(base, draft.base)) continue;
-      const expected = change ? sharedMinutes(change) : draft.base;
-      const isSent = isSame(sharedMinutes(draft), expected) && !hasWithheldLines(draft);
+      const expected = change ? asStored(change) : draft.base;
+      const isSent = isSame(asStored(draft), expected);
       const merged = isSame(base, expected) ? draft : mergeMinutes(expected, isSent ? expected : draft, base);
       this.#keep({ ...draft, ...merged, base });
     }

@@ -33,6 +33,15 @@ export function Overview({ meeting }: { readonly meeting: Meeting }): JSX.Elemen
       <Heading meeting={meeting} length={2 * title.length}>
         {withCurlyQuotes(title)}
       </Heading>
+      {agenda.doubt !== undefined && (
+        <p class="meeting-doubt" role="note">
+          {agenda.doubt} Until that is settled, the meeting leaves out the session’s own text.{" "}
+          <Button variant="link" onClick={meeting.movePrivateText}>
+            Move private text…
+          </Button>{" "}
+          shows that text, so stop sharing your screen first.
+        </p>
+      )}
       <nav class="meeting-overview" aria-label="Running order">
         <ol ref={list}>
           {[...stops, ...spares].map((stop, at) => (

@@ -1,6 +1,5 @@
 // The state of the shared screen: the running order, the position in it, and the ways to move on.
 import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
-import { errorMessage } from "../../base/errors";
 import { recapMessage } from "../../reading/chat/message-format";
 import { arranged } from "../../reading/meeting/arrangement";
 import {
@@ -14,7 +13,6 @@ import {
 import { asDiscussed, hasConclusion } from "../../reading/meeting/proceedings";
 import type { Recap } from "../../reading/meeting/recap";
 import type { Public } from "../../reading/publishing/privacy";
-import { refuseRecapLeaks } from "../../reading/meeting/check-recap";
 import { recapOf } from "../../reading/meeting/public-recap";
 import { type Material, recapStop, runningOrder, type Stop } from "../../reading/meeting/running-order";
 import { noRemarks, type Remarks } from "../../reading/remarks/remark";
@@ -23,7 +21,7 @@ import { questionKey } from "../../reading/model/question-key";
 import { seasonPath, sessionPath } from "../../wire/site-links";
 import type { PaperState } from "../pdf/paper-state";
 import { createStore, type ReadableStore, useStore } from "../platform/store";
-import { announce, copyText } from "../ui/status";
+import { copyText } from "../ui/status";
 import { useLoaded } from "../ui/use-loaded";
 import { allQuestions } from "./draft-questions";
 import type { Hands } from "./hands-minutes";
@@ -125,8 +123,10 @@ export function useMeeting({ shared, ...props }: ScreenProps) {
   );
   const stops = useMemo(() => arranged(allStops, arrangement), [allStops, arrangement]);
   // If a shared question is asked again from the floor, filing it could publish it.
-  const add: typeof actions.add = (question, origin) =>
-    shared.find(({ text }) => questionKey(text) === questionKey(question.text))?.id ?? actions.add(question, origin);
+  const sharedId = (question: string): string | undefined =>
+    shared.find(({ text }) => questionKey(text) === questionKey(question))?.id;
+  const add: typeof actions.add = (question) => sharedId(question.text) ?? actions.add(question);
+  const ask: typeof actions.ask = (question, origin) => sharedId(question.text) ?? actions.ask(question, origin);
   const [paste, setPaste] = useState<Paste>();
   const [isFullScreen, setFullScreen] = useState(true);
   const toggleFullScreen = (): void => {
@@ -180,15 +180,8 @@ export function useMeeting({ shared, ...props }: ScreenProps) {
     if (agenda.site !== undefined) return agenda.site + sessionPath(seasonPath(season), id);
     return actions.isOnWebsite ? new URL(sessionPath("./", id), location.href).href : undefined;
   };
-  const copyRecap = (): void => {
-    const message = recapMessage(agenda, recap(), urlOf);
-    try {
-      refuseRecapLeaks(message, [...allStops, ...minuted], (id) => actions.minutes.entry(id), agenda);
-    } catch (error) {
-      return announce(errorMessage(error));
-    }
-    copyText(message, "Copied, but not sent yet. Paste it into the group’s chat.");
-  };
+  const copyRecap = (): void =>
+    copyText(recapMessage(agenda, recap(), urlOf), "Copied, but not sent yet. Paste it into the group’s chat.");
   const forward = (): { readonly label: string; readonly act: () => void } => {
     const move = stepForward(stop, agenda.charts, progress);
     const { stop: next, position } = stopAfter(stops, at, interruption) ?? {};
@@ -221,6 +214,7 @@ export function useMeeting({ shared, ...props }: ScreenProps) {
     allStops,
     questions,
     add,
+    ask,
     members,
     source,
     set,

@@ -140,9 +140,8 @@ test("a leader goes through a paper without showing a note, and keeps the minute
     await enter("@Ife And with a hot key?");
     await heading("And with a hot key?");
     await enter("Not measured");
-    await eventually(file).toMatch(
-      /^(?=[^]*<!-- point: (\S+) -->\n### And with a hot key\?\n\n- Not m)[^]*::: point \1 by="Ife"/,
-    );
+    await eventually(file).toContain("### Ife asks: And with a hot key?\n\n- Not measured");
+    expect(file()).not.toContain('by="Ife"');
     await enter("A doubt #private");
     await eventually(() => meeting().getByRole("listitem").allTextContents()).toEqual(["Not measured"]);
     await page.keyboard.type("Half a li");
@@ -202,29 +201,39 @@ test("a leader goes through a paper without showing a note, and keeps the minute
   });
 });
 
-test("the minutes box shows no private line, and what is typed privately becomes a note", async () => {
-  const minutes = "\n## Minutes\n\n<!-- point: own.members.1 -->\n### Seal\n\n- Agreed\n- Beforehand #private\n";
-  const { editor, page } = await openSession(sessionFrom(source + minutes));
+test("a note to myself is masked from its first letter, and a session's private text stays off the screen", async () => {
+  const minutes = "\n## Minutes\n\n<!-- point: meeting.general -->\n### All\n\n- Earlier\n- Beforehand #private\n";
+  const { editor, page, call, sent } = await openSession(sessionFrom(source + minutes), {
+    viewport: { width: 1280, height: 720 },
+  });
   const file = () => Object.values(editor.disk.textsUnder("/club")).join("\n");
   const notes = () => Object.values(editor.disk.textsUnder(home)).join("\n");
-  await page.getByRole("button", { name: "Lead the meeting" }).first().click();
+  await call("discuss", {});
   const meeting = page.getByRole("region", { name: "Meeting" });
-  await meeting.getByText("What if the seal is lost?").click();
-  await meeting.getByRole("heading", { level: 1, name: "What if the seal is lost?" }).waitFor();
-  await page.keyboard.type("To do: warn the chair #private");
+  const line = page.locator("#meeting-line");
   const mask = (field: Element) => getComputedStyle(field).getPropertyValue("-webkit-text-security");
-  expect(await page.locator("#meeting-line").evaluate(mask)).toBe("disc");
+  await meeting.getByRole("button", { name: "Note to myself" }).click();
+  await page.keyboard.type("T");
+  expect(await line.evaluate(mask)).toBe("disc");
+  await page.keyboard.type("o do: warn the chair\nAgreed");
+  expect(await line.evaluate(mask)).toBe("none");
   await page.keyboard.press("Enter");
+  await meeting.getByRole("button", { name: /^Recap/ }).click();
+  await eventually(file).toContain("- Agreed");
   await page.keyboard.press("ArrowUp");
   const box = meeting.getByRole("textbox", { name: "Minutes of this stop" });
   expect(await box.inputValue()).toBe("- Agreed");
   await page.keyboard.press("Control+End");
-  await page.keyboard.type(" by all\n- #private an aside");
+  await page.keyboard.type("\n- An aside");
+  await eventually(file).toContain("- An aside");
+  await page.keyboard.type(" #private");
   expect(await box.evaluate(mask)).toBe("disc");
   await page.keyboard.press("Escape");
-  await eventually(file).toContain("- Agreed by all\n- Beforehand #private\n");
-  await eventually(notes).toMatch(/To-do[^]*warn the chair #private[^]*#private an aside/);
-  expect(file() + (await meeting.innerText())).not.toMatch(/chair|aside/);
+  await eventually(notes).toMatch(/To-do[^]*warn the chair[^]*- An aside #private/);
+  await eventually(file).not.toMatch(/chair|aside/);
+  expect(file()).toContain(minutes);
+  expect(await meeting.getByRole("listitem").allTextContents()).toEqual(["Agreed"]);
+  expect(sent("movePrivateText")).toEqual([]);
 });
 
 test("a leader who only talks leaves no backlog, and a question from the floor does not cost a stop its run", async () => {
@@ -248,7 +257,7 @@ test("a leader who only talks leaves no backlog, and a question from the floor d
   await page.keyboard.type("To do: try it\n");
   await eventually(() => file().match(/ answered -->\n### .*/g)).toEqual([
     " answered -->\n### What if the seal is lost?",
-    " answered -->\n### does etcd do this?",
+    " answered -->\n### Gus asks: does etcd do this?",
   ]);
   expect(await meeting.innerText()).not.toContain("Still open");
 });

@@ -6,7 +6,6 @@ import type { TreeDataProvider } from "vscode";
 import { applyChanges } from "../../../src/host/library/session-file";
 import { passGate, writeFile } from "../../../src/host/platform/group-gate";
 import { SharedTextFiles } from "../../../src/host/platform/shared-text-file";
-import { noMinutes } from "../../../src/reading/minutes/minutes";
 import { projectRoot } from "../../editor/paths";
 import { visibleRows } from "../../stand-in/large-library";
 import { world } from "../../stand-in/vscode";
@@ -332,29 +331,6 @@ describe("a question", () => {
     await expect((await openBoats(services)).call("addPoints", { questions: [tagged] })).rejects.toThrow("#private");
     expect(filesWith("SECRET")).toEqual([]);
   });
-});
-
-it("minutes reach the session without their private lines, even under a question that is tagged itself", async () => {
-  const files = { "/club/sessions/spring/questions/s1.members.1.md": "::: point s1.members.1\nWho? #private\n:::\n" };
-  const { services, filesWith } = await openClub({ files });
-  const change = { question: { id: "s1.members.1", text: "Who? #private" }, base: noMinutes, answered: false };
-  await (
-    await openBoats(services)
-  ).call("syncMinutes", { changes: [{ ...change, text: "- Agreed\n- SECRET #private" }] });
-  expect([filesWith("Agreed"), filesWith("SECRET")]).toEqual([["sessions/spring/1-boats.md"], []]);
-});
-
-it("the meeting's page is sent no minutes on another session's private question", async () => {
-  const head = "---\nid: s9\nnumber: 9\ntitle: Oars\nwhen: soon\ngroups: [{ id: g, title: Ours }]\n---\n";
-  const files = { "/club/sessions/spring/9-oars.md": `${head}::: point s9.g.1\nWho? #private\n:::\n` };
-  const { services } = await openClub({ files });
-  const changes = ["SECRET", "Plain"].map((text, at) => {
-    return { question: { id: `s9.g.${at + 1}`, text: "Carried over" }, base: noMinutes, answered: false, text };
-  });
-  await (await openBoats(services)).call("syncMinutes", { changes });
-  await services.library.refresh();
-  const { minutes } = await (await openBoats(services)).call("syncMinutes", { changes: [] });
-  expect(minutes).toEqual({ "s9.g.2": { text: "Plain", answered: false } });
 });
 
 it.each(["/reader/page.csv", "/club/page.csv"])("%s is imported without its private row", async (path) => {

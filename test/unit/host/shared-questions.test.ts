@@ -103,7 +103,7 @@ it.each([
     const [question] = sharedQuestions((await call("ready", {})).notes, []);
     const change = { question: question!, text: "- It floats.", answered: true, base: { text: "", answered: false } };
     const { minutes } = await call("syncMinutes", { changes: [change] });
-    expect(minutes[question!.id]?.text).toBe("- It floats.");
+    expect(minutes?.[question!.id]?.text).toBe("- It floats.");
     await settle();
     await services.run(`idsrg.${command}`, undefined);
     expect(screen.errors).toEqual([]);
@@ -113,7 +113,9 @@ it.each([
     const base = { kind: "question", body: "Why a boat?" } as const;
     await changeNote({ kind: "edit", id: "n-1", fields: { body: "Why a boat? #private" }, base });
     await settle();
+    disk.put(`/reader/out/${name}`, "");
     await services.run(`idsrg.${command}`, undefined);
     expect(disk.textsUnder("/reader/out")[name]).not.toContain("It floats.");
+    expect(screen.errors.join().includes("no longer shares")).toBe(command !== "exportCalendar");
   },
 );

@@ -3,8 +3,8 @@
 import * as vscode from "vscode";
 import { withoutShownDetails } from "../../../reading/season/members-only";
 import { publicSeason, publicSession } from "../../../reading/publishing/privacy";
-import { withdrawnQuestions, withoutWithdrawnMinutes } from "../../../reading/minutes/withdrawn-minutes";
-import { withoutUnpublishedMinutes } from "../../../reading/publishing/public-minutes";
+import { withdrawnQuestions } from "../../../reading/minutes/withdrawn-minutes";
+import { withoutUnpublishedMinutes } from "../../../reading/minutes/public-minutes";
 import { refuseDoubts } from "../../../reading/publishing/gate";
 import { baseName } from "../../platform/files";
 import { calendar } from "../../../reading/schedule/calendar";
@@ -49,9 +49,8 @@ export async function exportPage(services: FeatureServices, subject: unknown): P
     ...withoutShownDetails(whole, keepsCalls),
     sessions: whole.sessions.map((each) => withoutShownDetails(each, keepsCalls)),
   };
-  const sessions = shown.sessions.map((session) => withoutWithdrawnMinutes(session, notes));
   const page = (uri: vscode.Uri): string =>
-    writeGroupPage(withoutUnpublishedMinutes({ ...shown, sessions }, Date.now()), (file) =>
+    writeGroupPage(withoutUnpublishedMinutes(shown, notes, Date.now()), (file) =>
       relativePath(uri.path, vscode.Uri.joinPath(folder, file).path),
     );
   await save(page, `${season.name}.md`, { Markdown: ["md"] }, outputUriOf(subject));

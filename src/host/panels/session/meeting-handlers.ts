@@ -1,16 +1,15 @@
 // Handles the requests of a page's meeting view.
 import * as vscode from "vscode";
 import { agendaQuestions } from "../../../reading/meeting/agenda";
-import { minutedQuestions, readMinutes } from "../../../reading/minutes/minutes";
-import { writeMinutes } from "../../../reading/minutes/write-minutes";
+import { mayBeMinutes, minutedQuestions, readMinutes } from "../../../reading/minutes/minutes";
 import { privatePoints } from "../../../reading/publishing/privacy";
-import { withoutPrivateText } from "../../../reading/publishing/private-text";
 import type { meetingEditorContract } from "../../../wire/meeting";
 import type { RpcHandlers } from "../../../wire/rpc";
 import { executeCommand } from "../../platform/commands";
 import { lazy } from "../../platform/lazy";
 import type { SessionEntry } from "../../library/catalogue";
 import type { CoreServices } from "../../library/core";
+import { changeMinutes } from "../../library/minutes-file";
 import { addQuestionsTo, changeSession } from "../../library/session-file";
 import { fillWindow, restoreWindow } from "./zen-mode";
 
@@ -23,16 +22,20 @@ export function meetingHandlers(
   return {
     fillWindow: ({ isOn }) => (isOn ? fillWindow : restoreWindow)(panel, context.globalState),
     syncMinutes: async ({ changes }) => {
-      const { body } = await changeSession(library, entry(), (source) => changes.reduce(writeMinutes, source));
-      const questions = [...agendaQuestions(entry().session), ...minutedQuestions(body)];
-      // The page edits an entry as it was written, and filters what it shows. It cannot see what else covers the entry.
-      const shown = readMinutes(withoutPrivateText(body, { points: privatePoints(entry().session) }), questions);
-      return {
-        minutes: readMinutes(
-          body,
-          questions.filter(({ id }) => id in shown),
-        ),
-      };
+      const source = await changeMinutes(library, entry(), () => changes);
+      if (source === undefined) return {};
+      const { session } = entry();
+      const withheld = new Set(privatePoints(session).map(({ id }) => id));
+      const questions = [...agendaQuestions(session), ...minutedQuestions(source)].filter(
+        ({ id }) => !withheld.has(id),
+      );
+      const minutes = readMinutes(source, questions);
+      return Object.values(minutes).every(({ text }) => mayBeMinutes(text)) ? { minutes } : {};
+    },
+    movePrivateText: async () => {
+      // Zen Mode would hide the command's notifications.
+      await restoreWindow(panel, context.globalState);
+      await executeCommand("movePrivateText", vscode.Uri.parse(entry().folder, true));
     },
     declineSimulation: async () => {
       const { editField } = await lazy.typesetting();

@@ -1,6 +1,9 @@
 // The paste box within a meeting. It adds to this meeting alone, and needs no files.
 import type { JSX } from "preact";
-import { minutesOfRecap, questionsOfRecap } from "../../../reading/chat/pasted-recap";
+import { useState } from "preact/hooks";
+import { errorMessage } from "../../../base/errors";
+import { minutesOfRecap, questionsOfRecap, refuseMarkedRecap } from "../../../reading/chat/pasted-recap";
+import { floorQuestions } from "../../../reading/meeting/floor-questions";
 import type { Additions, AgendaSession } from "../../../wire/meeting";
 import { Button } from "../../ui/button";
 import { Heading } from "../heading";
@@ -12,19 +15,24 @@ import type { Paste } from "./review";
 function addTo(meeting: Meeting, { questions, recaps }: Additions): void {
   const { allStops, minuted, minutes, source } = meeting;
   const add = ({ text, by, passage }: Omit<Additions["questions"][number], "session">) => ({
-    id: meeting.add({ text, by, passage }, undefined),
+    id: meeting.add({ text, by, passage }),
     text,
   });
+  for (const recap of recaps) refuseMarkedRecap(recap);
   for (const question of questions) add(question);
   for (const recap of recaps) {
     const topics = [...questionsOfRecap(recap, allStops).map(add), ...allStops, ...minuted];
     const changes = minutesOfRecap(recap, { topics, reading: source.reading, entryOf: (id) => minutes.entry(id) });
-    for (const { question, text } of changes) meeting.edit(question, { text });
+    for (const { question, text } of changes) {
+      for (const { by = "", ...asked } of floorQuestions([question])) meeting.ask({ text: asked.text, by }, undefined);
+      meeting.edit(question, { text });
+    }
   }
 }
 
 export function PasteView({ meeting, paste }: { readonly meeting: Meeting; readonly paste: Paste }): JSX.Element {
   const { agenda, season, questions, setPaste } = meeting;
+  const [failure, setFailure] = useState<string>();
   const close = (): void => setPaste(undefined);
   useKeys(({ key }) => (key === "Escape" ? close : undefined));
   const session: AgendaSession = {
@@ -45,8 +53,12 @@ export function PasteView({ meeting, paste }: { readonly meeting: Meeting; reado
   const buttons = (additions: Additions | undefined, label: string): JSX.Element => {
     const add = (): void => {
       if (!additions) return;
-      addTo(meeting, additions);
-      close();
+      try {
+        addTo(meeting, additions);
+        close();
+      } catch (error) {
+        setFailure(errorMessage(error));
+      }
     };
     return (
       <>
@@ -62,7 +74,11 @@ export function PasteView({ meeting, paste }: { readonly meeting: Meeting; reado
       <Heading meeting={meeting} isSmall>
         Paste questions
       </Heading>
-      <PasteBox {...{ paste, buttons }} sessions={[session]} change={(change) => setPaste({ ...paste, ...change })} />
+      <PasteBox
+        {...{ paste, buttons, failure }}
+        sessions={[session]}
+        change={(change) => setPaste({ ...paste, ...change })}
+      />
     </>
   );
 }

@@ -4,9 +4,10 @@ import { describe, expect, it } from "vitest";
 import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
 import { nextMeetingLines, questionMessage, recapMessage } from "../../../../src/reading/chat/message-format";
 import { parsePastedMessages } from "../../../../src/reading/chat/pasted-messages";
+import { floorQuestions } from "../../../../src/reading/meeting/floor-questions";
 import { minutesOfRecap, questionsOfRecap } from "../../../../src/reading/chat/pasted-recap";
 import type { Agenda, AgendaQuestion } from "../../../../src/reading/meeting/agenda";
-import { type Minutes, noMinutes, readMinutes } from "../../../../src/reading/minutes/minutes";
+import { type Minutes, minutedQuestions, noMinutes, readMinutes } from "../../../../src/reading/minutes/minutes";
 import { meetingToAnnounce } from "../../../../src/reading/meeting/next-meeting";
 import { newQuestionFiles } from "../../../../src/reading/meeting/question-files";
 import { agendaOf } from "../../../../src/reading/meeting/render-agenda";
@@ -98,7 +99,7 @@ describe.each(layouts)("$name", (layout) => {
         const figure = { id: "paper.p.figure-1", text: "Figure 1: The ring" };
         const entries = all.map(({ lines }) => lines.map((line) => line.join("")).reduce(withMinute, ""));
         const typed: Minutes = Object.fromEntries(
-          [...entries.entries(), [figure.id, "- Unfair\n- SECRET #private"] as const].map(([id, text]) => [
+          [...entries.entries(), [figure.id, "- Unfair"] as const].map(([id, text]) => [
             id === figure.id ? id : `draft-${id}`,
             { text, answered: false },
           ]),
@@ -112,7 +113,6 @@ describe.each(layouts)("$name", (layout) => {
           );
         const empty = seasonOf(sessionFile(1));
         const message = write(agendaIn(empty), drafted, typed);
-        expect(message).not.toContain("SECRET");
         const blocks = message.split("\n\n");
         const at = 1 + (cut % blocks.length);
         const parts = [blocks.slice(0, at), blocks.slice(at)].map((part) => part.join("\n\n")).filter(Boolean);
@@ -128,7 +128,7 @@ describe.each(layouts)("$name", (layout) => {
         const files = newQuestionFiles(empty.sessions[0]!, questionsOfRecap(pasted.recap, []), 1.9e12);
         const topics = [...agendaIn(seasonOf(sessionFile(1), ...files)).questions];
         const file = (source: string): string => {
-          const minutes = readMinutes(source, [...topics, figure, { id: "meeting.general", text: "" }]);
+          const minutes = readMinutes(source, minutedQuestions(source));
           const session = { topics, reading: "p", entryOf: (id: string) => minutes[id] ?? noMinutes };
           return minutesOfRecap(pasted.recap, session).reduce(writeMinutes, source);
         };
@@ -136,7 +136,9 @@ describe.each(layouts)("$name", (layout) => {
         expect(file(source)).toBe(source);
         const filed = agendaIn(seasonOf({ ...sessionFile(1), source }, ...files));
         const lines = (text: string): readonly string[] => text.split("\n").toSorted();
-        expect(lines(write(filed, filed.questions, filed.minutes))).toEqual(lines(message));
+        expect(lines(write(filed, [...filed.questions, ...floorQuestions(filed.minuted)], filed.minutes))).toEqual(
+          lines(message),
+        );
       }),
       { seed: 1, numRuns: 6 },
     ));
@@ -144,8 +146,7 @@ describe.each(layouts)("$name", (layout) => {
 
 it("the next meeting opens with the tasks and open questions, and announces its move", () => {
   const points = newQuestionFiles(seasonOf(sessionFile(1)).sessions[0]!, [{ text: "Why?", by: "Mei" }], 1.9e12);
-  const minutes =
-    "## Minutes\n\n<!-- point: meeting.idea -->\n### Idea\n\n- To do: measure it\n- To do: SECRET #private\n";
+  const minutes = "## Minutes\n\n<!-- point: meeting.idea -->\n### Idea\n\n- To do: measure it\n";
   const minuted = { ...sessionFile(1), source: sessionFile(1).source + minutes };
   const { leftOver, questions: own } = agendaIn(seasonOf(minuted, ...points), 1);
   expect(leftOver).toMatchObject({ actions: ["measure it"], open: [{ text: "Why?", by: "Mei" }] });

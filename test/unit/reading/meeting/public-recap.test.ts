@@ -14,3 +14,11 @@ it.each([
   const recap = recapOf(stops, others, (id) => ({ text: `- Said ${id}\n- To do: ask ${id}`, answered: false }));
   expect(recap).toEqual({ concluded: [{ ...topics[0], lines: ["Said a"] }], actions: ["ask a"], open: [] });
 });
+
+it.each(["#private", "<!-- aside -->", "%% aside", "(confidential)", "[[n#^n-1|my doubt]]"])(
+  "has nothing of a stop whose minutes contain %s",
+  (mark) => {
+    const recap = recapOf([topics[0]!], [], () => ({ text: `- Said\n- To do: ask\n\n${mark}`, answered: false }));
+    expect(recap).toEqual({ concluded: [], actions: [], open: [] });
+  },
+);

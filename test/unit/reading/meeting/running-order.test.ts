@@ -429,7 +429,6 @@ describe("the bottom line", () => {
     ["Open leases: why not?", { kind: "question" }],
     ["Mei: agreed", { kind: "minutes", text: "Mei: agreed" }],
     ["fig 3 is unfair", { kind: "minutes" }],
-    ["#private was that wrong?", { kind: "minutes" }],
     ["4 2 1", { kind: "minutes" }],
   ])("reads %j", (text, expected) => expect(parseLine(text, false, ["Mei Lin"])).toMatchObject(expected));
 
@@ -533,7 +532,6 @@ Why?
     ["- Nobody knew; still open", ["Why? (Mei)", "What can go wrong?"]],
     ["- The lock is kept while the session is still open.", []],
     ["- Opened a ticket", []],
-    ["- Agreed\n- Open: I doubt it #private", []],
   ])("after the minutes %j, leaves %j open", (text, open) => {
     const stops = orderOf([asked("Mei", "Why?"), fromGuide]).filter(
       ({ question, kind }) => question ?? kind === "recap",

@@ -2,14 +2,10 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { hasMinutes, minutesAnchorOf } from "../../../../src/reading/minutes/minutes-section";
-import { agendaOf } from "../../../../src/reading/meeting/render-agenda";
-import { mergeMinutes, noMinutes, readMinutes, sharedMinutes } from "../../../../src/reading/minutes/minutes";
-import { withMinute } from "../../../../src/reading/meeting/typed-line";
-import { writeMinutes } from "../../../../src/reading/minutes/write-minutes";
-import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
+import { asStored, mergeMinutes, noMinutes, readMinutes } from "../../../../src/reading/minutes/minutes";
+import { splitMinutes, withMinutesSection, writeMinutes } from "../../../../src/reading/minutes/write-minutes";
 import { quoted, setField } from "../../../../src/reading/session/edit-front-matter";
 import { parseSession } from "../../../../src/reading/session/parse-session";
-import { readSeason } from "../../../../src/reading/season/read-season";
 import { renderMarkdown } from "../../../../src/reading/render/markdown";
 import { known } from "../session/known-labs";
 
@@ -92,7 +88,6 @@ describe("minutes", () => {
       "~~~js",
       "::: point s4.x.1",
       ":::",
-      "<!--",
       "<!-- point: s4.members.2 -->",
       "---",
       "===",
@@ -107,7 +102,7 @@ describe("minutes", () => {
         const typed = ["First", ...lines].join("\n");
         const written = write(before, one, typed, "x");
         expect(readMinutes(written, [one, two])).toEqual({
-          [one.id]: sharedMinutes({ question: one, text: typed, answered: false, base: noMinutes }),
+          [one.id]: asStored({ text: typed, answered: false }),
           [two.id]: { text: "- Kept", answered: false },
         });
         expect(
@@ -167,18 +162,6 @@ describe("minutes", () => {
     const written = writeMinutes(file(), { question: one, text: "", answered: true, base: noMinutes });
     expect(readMinutes(written, [one])).toEqual({ [one.id]: { text: "", answered: true } });
   });
-
-  it("reach a page without their comments", () => {
-    const source = write(
-      file("groups: [{ id: members }]\n", `::: point ${one.id}\n${one.text}\n:::\n`),
-      one,
-      "- Said <!-- off the record -->",
-    );
-    const { season } = readSeason(undefined, "club", [{ fileName: "4-time.md", source }], known);
-    expect(agendaOf(publicSeason(season), publicSession(parse(source)), known, false).minutes[one.id]?.text).toBe(
-      "- Said",
-    );
-  });
 });
 
 it("sets, replaces and removes the slides", () => {
@@ -200,15 +183,26 @@ it.each(["1. ```sh\n   make\n   ```", "```\nleft open", "## Minutes (8 October)"
   },
 );
 
-it.each(["#private x\ny", "x\n# y #private"])("all of the pasted lines %j stay out of the file", (pasted) => {
-  const change = {
-    text: withMinute("- a", pasted),
-    answered: false,
-    question: { id: "p", text: "?" },
-    base: noMinutes,
-  };
-  expect(writeMinutes("", change)).toMatch(/\n- a\n$/);
+it("two sets of minutes become one that has every line, and the session's other sections stay", () => {
+  const own = `Before.\n\n## Minutes (8 May)\n\nPresent: six.\n\n### By hand\n\n- h\n\n## Links\n\nAfter.\n`;
+  const { minutes, rest } = splitMinutes(write(write(file("", own), one, "- a\n- b"), two, "- c"));
+  expect(rest).toBe(file("", "Before.\n\n## Links\n\nAfter.\n"));
+  expect(withMinutesSection("", minutes)).toBe(minutes);
+  const merged = withMinutesSection(write("", one, "- a\n- z"), minutes);
+  const entries = readMinutes(merged, [one, two, { id: "h", text: "By hand" }]);
+  expect(Object.values(entries).map(({ text }) => text.split("\n").toSorted())).toEqual([
+    ["- a", "- b", "- z"],
+    ["- c"],
+    ["- h"],
+  ]);
+  expect(merged.match(/^## .*|Present.*/gm)).toEqual(["## Minutes", "Present: six."]);
+  expect(withMinutesSection(merged, minutes)).toBe(merged);
 });
+
+it.each(["# Minutes\n\n## Decisions\n\n- a\n", "## Minutes\n\n::: point s4.g.1\nWhy?\n:::\n\n- a\n"])(
+  "the heading of %j is not taken from the text below it",
+  (source) => expect(splitMinutes(source)).toEqual({ minutes: "", rest: source }),
+);
 
 it.each([
   ["Minutes (8 October)", "section-minutes-8-october"],

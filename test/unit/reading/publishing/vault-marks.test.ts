@@ -10,7 +10,7 @@ import {
   isPrivateNotesFile,
   withoutTaggedSeasonText,
 } from "../../../../src/reading/publishing/private-files";
-import { withoutUnpublishedMinutes } from "../../../../src/reading/publishing/public-minutes";
+import { withoutUnpublishedMinutes } from "../../../../src/reading/minutes/public-minutes";
 import { publicPlan } from "../../../../src/reading/planner/public-plan";
 import { edited, parseFolder, planOf } from "../planner/season-folder";
 
@@ -159,6 +159,6 @@ it.each([
     "1.md": file(1, "title: A", "## Minutes¶- zz1"),
     "3.md": file(3, "title: B", "## Minutes¶- qq1"),
   });
-  const { sessions } = withoutUnpublishedMinutes(publicSeason(season), Date.parse("2027-02-02T00:00Z"));
+  const { sessions } = withoutUnpublishedMinutes(publicSeason(season), [], Date.parse("2027-02-02T00:00Z"));
   expect(sessions.flatMap(({ body }) => wordsIn(body))).toEqual(expected);
 });

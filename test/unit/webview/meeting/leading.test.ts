@@ -40,19 +40,20 @@ function lead(
   });
   const entries: Record<string, MinutesEntry> = {};
   const entry = (id: string): MinutesEntry => entries[id] ?? { text: "", answered: false };
+  const notes: string[] = [];
   const drafts = new DraftStore(async () => {});
   const state = { point, askedAt: {}, arrangement: unarranged, proceedings: { shown, isMinuted } };
   const actions: Partial<ScreenProps["actions"]> = {
     drafts,
     isOnWebsite,
     revision: holding(0),
-    minutes: { entry, movePrivateLines: vi.fn(), status: { kind: "saved" } } as never,
+    minutes: { entry, addNote: (text: string) => notes.push(text), status: { kind: "saved" } } as never,
     edit: ({ id }, change) => (entries[id] = { ...entry(id), ...change }),
     turnTo: (id = "") => (state.point = id),
     arrange: (arrangement) => (state.arrangement = arrangement),
     setShown: (ids) => (state.proceedings = { ...state.proceedings, shown: ids }),
     fillWindow: vi.fn(),
-    add: ({ text, by }, at) => {
+    ask: ({ text, by }, at) => {
       void drafts.put({ type: "point", key: text, text, by } as never);
       if (at !== undefined) state.askedAt = { ...state.askedAt, [questionKey(text)]: at };
       return text;
@@ -69,7 +70,7 @@ function lead(
   const forward = () => after((meeting) => meeting.forward.act());
   const type = (text: string) => bottomLineOf(after((meeting) => bottomLineOf(meeting).setText(text)));
   const enter = (text: string) => after(type(text).act);
-  return { page, after, forward, type, enter, state, entries, actions };
+  return { page, after, forward, type, enter, state, entries, notes, actions };
 }
 const placeOf = ({ isOverview, stop, progress }: Meeting): string =>
   isOverview ? `overview at ${stop.id}` : `${stop.id} ${progress.step}`;
@@ -207,9 +208,32 @@ describe("the bottom line", () => {
     after(({ select }) => select(undefined));
     enter("Three");
     expect(entries).toMatchObject({ mei: { text: "- One\n- Two" }, [recap]: { text: "- Three" } });
-    expect(actions.minutes?.movePrivateLines).toHaveBeenCalledTimes(3);
     expect([placeOf(enter("")), actions.drafts?.all("question")]).toEqual(["mei 0", []]);
   });
+
+  it.each([
+    "Ann is leaving #private",
+    "Is Ann leaving? <!-- ask -->",
+    "Fine\nand %% an aside",
+    "/Ann (confidential)",
+    "Join at https://zoom.us/j/123456789",
+  ])("sends %j whole to the notes, and says so", (text) => {
+    const { enter, entries, notes, actions } = lead("mei");
+    enter(text);
+    expect([notes, entries, actions.drafts?.all("point")]).toEqual([[text], {}, []]);
+    expect(statusText()).toContain("in your notes instead of the minutes");
+  });
+
+  it.each(["fig 2", "Why?", "/words"])(
+    "takes %j for a note once one has been started, even if it is emptied",
+    (text) => {
+      const { after, type, enter, entries, notes } = lead("mei");
+      bottomLineOf(after()).startNote();
+      for (const each of ["A", ""]) type(each);
+      enter(text);
+      expect([notes, entries]).toEqual([[text], {}]);
+    },
+  );
 
   it("takes three numbers for a count only while a show of hands is open", () => {
     const asked = [{ ...questions[2]!, hands: { lab: "raft", seen: [] } }];
@@ -234,7 +258,6 @@ describe("the bottom line", () => {
     ["without minutes", "ben", ""],
     ["at the first stop", opening, "- One"],
     ["before a paragraph", "ben", "- One\nProse"],
-    ["beside private text", "ben", "- One #private\n- Two"],
   ])("moves nothing back %s", (_, id, text) => {
     const { after, entries } = lead(id);
     entries[id] = { text, answered: false };
@@ -290,13 +313,19 @@ it.each([
   ["ben", "Safe", "Enter ArrowUp Shift+PageUp", "ben 0, editing", "ben: - Safe"],
   ["ben", "Safe?", "Enter", "Safe? 0", ""],
   ["ben", "Safe?", "Shift+Enter", "ben 0", "ben: - Safe?"],
+  ["ben", "Safe", "Ctrl+Enter Enter", "ben 0", "note: Safe"],
+  ["ben", "Safe", "Ctrl+Enter Ctrl+Enter", "ben 0", "note: Safe"],
+  ["ben", "Safe", "Ctrl+Enter Escape", "ben 0", "note: Safe"],
+  ["ben", "Safe", "Ctrl+Enter PageDown", "guide 0", "note: Safe"],
+  ["ben", "Safe", "Ctrl+Enter Ctrl+f Escape", "ben 0", "note: Safe"],
+  ["ben", "", "Ctrl+Enter Escape Escape", "overview at ben", ""],
   ["ben", "fig 2", "Enter", "ben 0, typing fig 2", ""],
   ["ben", "fig 2", "PageDown", "guide 0", ""],
   ["ben", "/tmp is full", "PageDown", "guide 0", "ben: - /tmp is full"],
   ["ben", "/", "PageDown", "guide 0", ""],
   ["ben", "/quorum", "Escape", "ben 0", ""],
 ])("at %s with %j in the line, %s leads to %j and the minutes %j", (point, text, keys, expected, minutes) => {
-  const { page, after, type, entries } = lead(point);
+  const { page, after, type, entries, notes } = lead(point);
   type(text);
   let meeting = after();
   const line = mountHook(() => Line({ meeting }));
@@ -311,16 +340,19 @@ it.each([
   }
   const seen = [placeOf(meeting), meeting.progress.isEditing && "editing", target.value && `typing ${target.value}`];
   const written = Object.entries(entries).flatMap(([id, entry]) => (entry.text ? `${id}: ${entry.text}` : []));
-  expect([seen.filter(Boolean).join(", "), written.join()]).toEqual([expected, minutes]);
+  expect([seen.filter(Boolean).join(", "), [...written, ...notes.map((note) => `note: ${note}`)].join()]).toEqual([
+    expected,
+    minutes,
+  ]);
 });
 
 it.each([
-  ["", "", "Overview Begin PgDn"],
-  ["mei", "", "2 of 5 Edit ↑ Move to previous stop Next question PgDn"],
+  ["", "", "Overview Note to myself Begin PgDn"],
+  ["mei", "", "2 of 5 Note to myself Edit ↑ Move to previous stop Next question PgDn"],
   ["mei", "Safe", "2 of 5 Enter add to the minutes Next question PgDn"],
-  ["ben", "", "3 of 5 Next question PgDn"],
+  ["ben", "", "3 of 5 Note to myself Next question PgDn"],
   ["ben", "fig 2", "3 of 5 No PDF is open Next question PgDn"],
-  [recap, "", "Overview Copy for the chat PgDn"],
+  [recap, "", "Overview Note to myself Copy for the chat PgDn"],
 ])("at %j with %j in the line, the bar offers only what applies", (point, text, expected) => {
   const { after, type, entries } = lead(point);
   entries["mei"] = { text: "- One", answered: false };

@@ -1,6 +1,6 @@
 // Typed minutes are never lost, whether to a save in flight, an outside edit, a failure or a reload.
 import { expect, it } from "vitest";
-import { readMinutes } from "../../../../src/reading/minutes/minutes";
+import { mayBeMinutes, readMinutes } from "../../../../src/reading/minutes/minutes";
 import { writeMinutes } from "../../../../src/reading/minutes/write-minutes";
 import type { NoteContent } from "../../../../src/reading/model/note";
 import { MinutesStore } from "../../../../src/webview/meeting/minutes-store";
@@ -11,14 +11,15 @@ const question = { id: "s4.members.1", text: "Why?" };
 function setUp() {
   const disk = { source: "", isFull: false, journal: new MemoryStorage(), whileSaving: (): void => {} };
   const notes: NoteContent[] = [];
+  const shown = () => (mayBeMinutes(disk.source) ? readMinutes(disk.source, [question]) : undefined);
   const open = (): MinutesStore =>
-    new MinutesStore(readMinutes(disk.source, [question]), {
+    new MinutesStore(shown() ?? {}, {
       drafts: openTab(disk.journal),
       save: async (changes) => {
         if (disk.isFull) throw new Error("The disk is full.");
         disk.source = changes.reduce(writeMinutes, disk.source);
         disk.whileSaving();
-        return readMinutes(disk.source, [question]);
+        return shown();
       },
       addNote: (note) => void notes.push(note),
       onChange: () => {},
@@ -62,46 +63,49 @@ it("reports a failure, and saves the text after a reload", async () => {
   expect(disk.source).toContain("- a");
 });
 
-it("takes a line out of the file once it is tagged #private, keeps it through outside edits, and makes it a note after a reload", async () => {
-  const { disk, notes, open, store } = setUp();
-  for (const text of ["- a\n- salary", "- a\n- salary #private"]) {
+it("makes a whole note of a draft with a mark, which an earlier release may have left", async () => {
+  const { disk, notes, open } = setUp();
+  const text = "- a\n- warn the chair %%soon%%";
+  const base = { text: "", answered: false };
+  await openTab(disk.journal).put({ type: "minutes", key: question.id, question, text, answered: false, base });
+  const store = open();
+  await store.sync();
+  await settled();
+  expect(notes.map(({ body }) => body)).toEqual([`${text}\n\nFrom the meeting, on “Why?”\n\n#private`]);
+  expect([store.entry(question.id).text, disk.source, Object.keys(disk.journal)]).toEqual(["", "", []]);
+});
+
+it("beside stored minutes with a mark, saves and shows only what is typed, until the mark is gone", async () => {
+  const { disk, open } = setUp();
+  disk.source = `## Minutes\n\n### Why?\n\n- old\n- older #private\n`;
+  const store = open();
+  for (const text of ["- a slip", "- a", "- a\n- b"]) {
     store.edit(question, { text });
     await store.sync();
   }
-  expect([disk.source.includes("salary"), store.status.kind]).toEqual([false, "saved"]);
-  disk.source = disk.source.replace("- a", "- theirs\n- a");
-  await store.sync();
   const reloaded = open();
   await reloaded.sync();
-  expect(reloaded.entry(question.id).text).toBe("- theirs\n- a");
-  expect(notes.map(({ body }) => body)).toEqual(["salary #private\n\nFrom the meeting, on “Why?”"]);
-  expect(readMinutes(disk.source, [question])[question.id]?.text).toBe("- theirs\n- a");
+  const lines = (text = "") => text.split("\n").toSorted();
+  expect([reloaded.entry(question.id).text, reloaded.status.kind]).toEqual(["- a\n- b", "saved"]);
+  expect(lines(readMinutes(disk.source, [question])[question.id]?.text)).toEqual([
+    "- a",
+    "- b",
+    "- old",
+    "- older #private",
+  ]);
+  disk.source = disk.source.replace("- older #private\n", "");
+  await reloaded.sync();
+  await settled();
+  expect([lines(reloaded.entry(question.id).text), Object.keys(disk.journal)]).toEqual([["- a", "- b", "- old"], []]);
 });
 
-it.each([
-  ["- To do: warn the chair #private", "todo", "warn the chair #private", "- a"],
-  ["- b %%warn the chair%%", "note", "b warn the chair", "- a\n- b"],
-  ["- b <!-- warn the chair -->", "note", "b  warn the chair", "- a\n- b"],
-  ["- b %%warn the chair", "note", "b warn the chair", "- a\n- b"],
-])("turns %j into one private note, and leaves no draft", async (line, kind, words, shared) => {
-  const { disk, notes, store } = setUp();
-  store.edit(question, { text: `- a\n${line}` });
+it("stops showing stored minutes once one of their lines is marked", async () => {
+  const { disk, store } = setUp();
+  store.edit(question, { text: "- a" });
   await store.sync();
-  expect(disk.source).not.toContain("chair");
-  for (const _ of [1, 2]) store.movePrivateLines();
+  disk.source = disk.source.replace("- a", "- a #private");
   await store.sync();
-  expect(notes).toEqual([{ kind, done: false, body: expect.stringContaining(words) }]);
-  expect(notes[0]?.body).toContain("#private");
-  expect([readMinutes(disk.source, [question])[question.id]?.text, Object.keys(disk.journal)]).toEqual([shared, []]);
-});
-
-it("leaves a tagged line in the file that has it already", async () => {
-  const { disk, open } = setUp();
-  disk.source = `## Minutes\n\n### Why?\n\n- old #private\n`;
-  const store = open();
-  store.edit(question, { text: "- old #private\n- new" });
-  await store.sync();
-  expect(disk.source).toContain("- old #private\n- new");
+  expect([store.entry(question.id).text, disk.source.includes("- a #private")]).toEqual(["", true]);
 });
 
 it.each([{ answered: false }, { text: "" }])("saves %j alone, even if the page closes first", async (change) => {
@@ -130,7 +134,7 @@ it("without a file, says when the draft is not stored", async () => {
     {},
     { drafts: openTab(undefined), save: undefined, addNote: () => {}, onChange: () => {} },
   );
-  store.edit(question, { text: "- a\n- salary #private" });
+  store.edit(question, { text: "- a" });
   await settled();
   expect(store.status.kind).toBe("failed");
 });

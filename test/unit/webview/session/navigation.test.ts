@@ -43,7 +43,7 @@ const fullPath = {
   suggestions: [],
   exercises: [],
 } as unknown as FullPath;
-const agenda = { questions: [{ id: "point", text: "Why?" }] };
+const agenda = { questions: [{ id: "point", text: "Why?" }], minuted: [] };
 const onStep = (at: string, done: readonly string[] = []): PathProgress => ({ at, isOpen: true, done });
 
 const defaults = {
@@ -608,7 +608,7 @@ it("brings back the run that a simulation's passage displaced, if the reader had
 
 it("drafts a question from the floor once, and remembers the stop at which it was asked", () => {
   const { actions, store } = session();
-  const ids = ["Why?", "How?", "How?"].map((text) => actions.meeting.add({ text, by: "" }, "first"));
+  const ids = ["Why?", "How?", "How?"].map((text) => actions.meeting.ask({ text, by: "" }, "first"));
   expect(ids).toEqual(["point", ids[1], ids[1]]);
   expect([actions.drafts.all("point").map(({ text }) => text), Object.values(store.state.askedAt)]).toEqual([
     ["How?"],

@@ -1,0 +1,29 @@
+// What an export has of a session's minutes.
+import { expect, it } from "vitest";
+import { forAudience } from "../../../../src/reading/minutes/public-minutes";
+import { readSeason } from "../../../../src/reading/season/read-season";
+import { known } from "../session/known-labs";
+
+function exported(audience: string, body: string): string {
+  const source = `---\nid: s1\nnumber: 1\ntitle: Time\nreadings: []\n---\n${body}`;
+  const settings = `---\nid: a\ntitle: A\naudience: ${audience}\n---\n`;
+  const { season } = readSeason(settings, "a", [{ fileName: "1.md", source }], known);
+  return forAudience(season.sessions[0]!, season, []).body.replace(/\s+/g, " ").trim();
+}
+
+it.each([
+  ["public", "Before ## Talk (20 minutes) After"],
+  ["internal", "Before ## Minutes Zq ### Why? - Zq ## Talk (20 minutes) After"],
+])("an export for a %s audience has the minutes whole or not at all", (audience, expected) => {
+  const body = "Before\n\n## Minutes\n\nZq\n\n### Why?\n\n- Zq\n\n## Talk (20 minutes)\n\nAfter";
+  expect(exported(audience, body)).toBe(expected);
+});
+
+it.each([
+  "Minutes: Ann is leaving",
+  "### Minutes\n\n- Zq",
+  "# Minutes\n\n## Decisions\n\n- Zq",
+  "<!-- point: meeting.idea -->\n### Idea\n\n- Zq",
+])("a public export stops at %j, and names the line", (text) => {
+  expect(() => exported("public", `Words.\n\n${text}`)).toThrow("1.md:9: This looks like minutes");
+});

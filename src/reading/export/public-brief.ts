@@ -6,7 +6,7 @@ import { placeInGuide } from "./brief";
 import type { Session } from "../model/session";
 import { hasDoubtfulLink } from "../publishing/doubtful-links";
 import { passesGate } from "../publishing/gate";
-import { hasPrivateMarks, hasPrivateTag, type Public, publicSession } from "../publishing/privacy";
+import { hasCommentMark, hasPrivateMarks, hasPrivateTag, type Public, publicSession } from "../publishing/privacy";
 import {
   allPublished,
   type KnownText,
@@ -59,7 +59,9 @@ export function publicBrief(
   };
   const isShown = (item: Item): boolean =>
     ![item.text, item.code ?? "", ...item.context.split(" · ")].some(isPrivate) &&
-    [item.text, item.context].every((text) => passesGate(text)) &&
+    passesGate(item.text) &&
+    // A quotation is not Markdown, so any mark in it may be the reader's.
+    !hasCommentMark(item.context + (item.code ?? "")) &&
     !hasDoubtfulLink(item.text, known) &&
     !(session && (isPrivateGuess(item, session) || quotesPrivateText(item, session, known)));
   const lists = brief.lists.map(({ title, items }) => ({ title, items: items.filter(isShown) }));

@@ -5,7 +5,6 @@ import { commentMarks } from "../markdown/comments-plugin";
 import { readCodeSpans } from "../markdown/inline-model";
 import { diagramComment, isDiagram } from "../markdown/shading-plugin";
 import { lineOffsets, type Span } from "../markdown/spans";
-import type { Citation } from "../model/note";
 
 export interface Comment extends Span {
   readonly opening: string;
@@ -88,12 +87,6 @@ export function findComments(markdown: string, blocks?: readonly Block[], endAt?
   return comments;
 }
 
-/** Returns what the comments say, without their marks. */
-export const commentTexts = (markdown: string): string[] =>
-  findComments(markdown)
-    .map(({ from, to }) => withoutCommentMarks(markdown.slice(from, to)).trim())
-    .filter(Boolean);
-
 export const withoutCommentMarks = (markdown: string): string => markdown.replace(/<!--|-->|%%/g, "");
 
 /** Returns a test of whether a line starts outside every comment that is closed. */
@@ -130,25 +123,4 @@ export function withoutComments(markdown: string, endAt?: CommentEnd): string {
   for (let first = firstOverrun(); first; first = firstOverrun()) text = withoutSpans(text, [first]);
   const result = withoutSpans(text, findComments(text, undefined, endAt));
   return result === original ? markdown : result;
-}
-
-/**
- * Cuts a quotation at its first comment mark. It is not Markdown, and a mark that the source printed would pair with
- * the one that opens the reader's comment, so nothing after a mark is safe.
- */
-export function quotationBeforeComment(quotation: string): string {
-  const at = quotation.search(/%%|<!--/);
-  return at < 0 ? quotation : quotation.slice(0, at).trimEnd();
-}
-
-/** The picture was taken out of the quotation, so it may have been inside the comment. */
-export function citationBeforeComment({ picture, ...citation }: Citation): Citation {
-  const { around } = citation;
-  const quotation = quotationBeforeComment(citation.quotation);
-  return {
-    ...citation,
-    quotation,
-    ...(around?.printed !== undefined && { around: { ...around, printed: quotationBeforeComment(around.printed) } }),
-    ...(picture !== undefined && quotation === citation.quotation && { picture }),
-  };
 }

@@ -18,14 +18,9 @@ import { MemoryStorage, openTab } from "./memory-storage";
 import { renderForm } from "./rendered-form";
 
 vi.mock("../../../src/webview/ui/status", () => ({ announce: () => {}, announceFailure: () => {} }));
-// The only bundle that these forms load is the privacy filter.
-vi.mock("../../../src/webview/platform/import-with-retry", async () => {
-  const filter = await import("../../../src/webview/platform/privacy-filter");
-  return { importWithRetry: async () => filter };
-});
 
 const citation = { reading: "raft", page: "3", quotation: "terms" };
-const body = "Why?\n\n- My salary #private";
+const body = "Why?";
 const note: Note = {
   id: "n-1",
   kind: "question",

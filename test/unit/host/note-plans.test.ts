@@ -200,17 +200,9 @@ describe("a change in a group's file", () => {
     expect(route).toEqual({ to: "personal file", leaving: [notes[0], notes[2]] });
   });
 
-  it("brings no picture that is in a comment", () => {
-    const body = `${pictureIn("shared", "a")} %% ${pictureIn("shared", "b")} %%`;
-    expect(planChange({ kind: "add", note: noteOf(body) }, shared, personal)).toMatchObject([
-      { pictures: { from: personal, names: ["n-a.pasted.png"] } },
-    ]);
-  });
-
   it.each([
     ["keeps its pictures", `${pictureIn("shared", "a")} ${pictureIn("shared", "b")} More`, []],
     ["drops one", pictureIn("shared", "a"), ["withdraw pictures"]],
-    ["hides one", `${pictureIn("shared", "a")} %% ${pictureIn("shared", "b")} %%`, ["withdraw pictures"]],
     ["is deleted", undefined, ["withdraw pictures"]],
   ])("withdraws pictures as needed if the note %s", (_, body, steps) => {
     const before = fileOf("shared", [noteOf(`${pictureIn("shared", "a")} ${pictureIn("shared", "b")}`)]);
@@ -322,10 +314,8 @@ describe("a move to the personal folder", () => {
     expect(() => planRemovalOfCopied(open, fileOf("shared", [open]), personal)).toThrow("removed it");
   });
 
-  it("removes the notes in a comment first, and those with a tag last", () => {
-    const commented = noteOf("Commented", { id: "n-4", coveredBy: "comment" });
-    expect(inOrderOfRemoval([commented, doubtful, open, tagged])).toEqual([commented, open, doubtful, tagged]);
-  });
+  it("removes the notes with a tag last", () =>
+    expect(inOrderOfRemoval([doubtful, open, tagged])).toEqual([open, doubtful, tagged]));
 
   it.each<[string | undefined, string, string]>([
     ["Doubtful", "Doubtful\n\n#private", "Doubtful"],

@@ -141,7 +141,7 @@ it("an exported brief has no comment from the session's title", async () => {
   const { call } = await openBoats(services);
   await call("exportBrief", { title: "PLAIN %%SECRET%%", subtitle: "For us %%SECRET%%", lists: [] });
   await settle();
-  expect(["PLAIN", "SECRET"].map((words) => filesWith(words, "/reader/out").length)).toEqual([1, 0]);
+  expect(["My notes", "SECRET"].map((words) => filesWith(words, "/reader/out").length)).toEqual([1, 0]);
 });
 
 it("neither file is written if the gate refuses the Markdown", async () => {

@@ -12,7 +12,6 @@ import type { Note } from "../../../src/reading/model/note";
 import { formatPlainCitation, sourceName } from "../../../src/reading/model/citation";
 import { buildPaperText } from "../../../src/reading/papers/paper-text";
 import { PassageFinder } from "../../../src/reading/papers/passages";
-import { exportedItems } from "../../../src/reading/export/brief";
 import { publicSeason } from "../../../src/reading/publishing/privacy";
 import { publicBrief } from "../../../src/reading/export/public-brief";
 import { publicNotes } from "../../../src/reading/publishing/public-notes";
@@ -84,17 +83,13 @@ it.each(
     "f(); is 5%% faster %%SECRET",
     "f(); %%“a” · SECRET%% g();",
   ].flatMap((passage) => [true, false].map((isCode) => [passage, isCode] as const)),
-)("withholds the comment in the quotation %j (code: %s), and in its anchors", (passage, isCode) => {
+)("withholds a note with a comment in the quotation %j (code: %s)", (passage, isCode) => {
   const citation = { quotation: passage, isCode, around: { printed: `${passage} g();` } };
   const quote = { exact: passage, prefix: "", suffix: "" };
   const note = { kind: "note", body: "", target: { session: "w", quote }, citation } as Note;
-  const items = exportedItems([{ key: "n", note, heading: "", passage, text: "" }], () => "p. 1");
+  const items = [isCode ? { context: "p. 1", code: passage, text: "" } : { context: `“${passage}”`, text: "" }];
   const brief = publicBrief({ title: "", subtitle: "", lists: [{ title: "Notes", items }] });
-  for (const published of [brief, publicNotes([note])].map((each) => JSON.stringify(each))) {
-    expect(published).toContain("f();");
-    expect(published).not.toContain("SECRET");
-  }
-  expect(brief.lists[0]?.items[0]?.context).toMatch(/p\. 1/);
+  expect([brief.lists[0]?.items, publicNotes([note])]).toEqual([[], []]);
 });
 
 it("copies a printed listing with its indentation and without its numbers, unless the whole paper is typewritten", () => {

@@ -205,7 +205,7 @@ describe("a shared commentary", () => {
   it.each([
     ["an open comment", "cannot add to it.", "cannot add to it. %%"],
     ["a range", "cannot add to it.", "cannot add to it.\n\n<!-- BEGIN PRIVATE -->"],
-    ["a tagged heading", /^## (?!The paper in brief).*/m, "$& #private"],
+    ["a tagged heading", /^## §.*/m, "$& #private"],
   ])("stops at %s, and names its line", (_, words, marked) => {
     const file = fileOf(ferryReply).replace(words, marked);
     const { stop, remarks } = guideOf(file);

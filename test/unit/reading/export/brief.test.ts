@@ -139,9 +139,9 @@ it("an exported brief links to a run in both formats", () => {
 
 it.each([
   ["A claim[^a]\n\n[^a]: Its source", ""],
-  ["A claim\n\n[^a]: Its source", "Leaves out the uncited footnotes in 1 note."],
-  ["A claim %%dull%%", "Leaves out the comments in 1 note."],
-  ["A claim %%dull%%\n\n[^a]: Its source", "Leaves out the comments in 1 note and the uncited footnotes in 1 note."],
+  ["A claim\n\n[^a]: Its source", "Leaves out 1 note with another note’s footnote."],
+  ["A claim %%dull%%", "Leaves out 1 private note."],
+  ["See [[Diary#Ann]]", "Leaves out 1 note with a link to a private file, a heading or a private note."],
 ])("an export names what it leaves out of %j", (body, detail) =>
   expect(noteSelections([note(body)])[0]?.detail).toBe(detail),
 );

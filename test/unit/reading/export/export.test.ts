@@ -371,10 +371,8 @@ describe("exported SVG pictures", () => {
   });
 });
 
-it("renderMarkdownExport omits the comments in a note and escapes its HTML, except inside code blocks", () => {
-  const text = markdown(2, [note("n-1", "<!-- ask -->\n\n<?php\n\n```\n<!-- code --> <b>\n```")]);
-  expect(text).not.toContain("<!-- ask");
-  expect(text).toContain("> \\<?php\n>\n> ```\n> <!-- code --> <b>\n");
+it("renderMarkdownExport escapes a note's HTML, except inside code blocks", () => {
+  expect(markdown(2, [note("n-1", "<?php\n\n```\n<b>\n```")])).toContain("> \\<?php\n>\n> ```\n> <b>\n");
 });
 
 it("no built-in guide has private text, which would be parsed and shipped twice", () =>

@@ -37,11 +37,12 @@ it.each<[string, Partial<Note>, unknown[]]>([
     { citation: { ...citation, quotation: "f();", isCode: true } },
     ["Why a seal?", "", "```\nf();\n```"],
   ],
-  ["one with a comment", { body: "Why? %%Bob is wrong%%\n\n![Picture](a.png)" }, ["Why?", "", undefined]],
+  ["one with a picture", { body: "Why?\n\n![Picture](a.png)" }, ["Why?", "", undefined]],
 ])("lists a shared question: %s", (_, more, expected) => expect(listed(more)).toEqual([expected]));
 
 it.each<[string, Partial<Note>]>([
   ["personal", { audience: "personal" }],
+  ["commented", { body: "Why? %%Bob is wrong%%" }],
   ["in the leader's browser", { audience: undefined }],
   ["tagged private", { body: "Why a seal? #private" }],
   ["on private text", { coveredBy: "passage" }],

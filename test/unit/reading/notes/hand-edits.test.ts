@@ -220,8 +220,8 @@ it.each(["", "\n", "\n\n"])("a new note follows one blank line in a file that en
 
 it.each([
   ["![sketch](../pictures/n-a.png)", ["../pictures/n-a.png"]],
-  ["%%mine ![sketch](../pictures/n-a.png)%%", [undefined]],
-  ["<!-- ![[n-a.png]] -->", [undefined]],
+  ["%%mine ![sketch](../pictures/n-a.png)%%", []],
+  ["<!-- ![[n-a.png]] -->", []],
   ["![#private sketch](../pictures/n-a.png)", []],
 ])("a picture in a quotation leaves the computer only if it is unmarked: %s", (picture, expected) => {
   const markdown = written.markdown.replace(quotation, `${quotation} ${picture}`);

@@ -195,12 +195,12 @@ describe("a nested note", () => {
     }
   });
 
-  it.each(["> [!private]", "> [!tip] #private"])("is private with every other in the callout %j", (opening) => {
+  it.each(["> [!private]", "> [!tip] #private"])("is held back with every other by the callout %j", (opening) => {
     const file = byHand(three, (markdown) =>
       markdown.replace(/\*\*Note[^]*Three/, (notes) => `${opening}\n${indent("> ")(notes)}`),
     );
-    expect(read(file).map(privacyOf)).toEqual([undefined, "section", "section"]);
-    expect(read(remove(file, second)).map(privacyOf)).toEqual([undefined, "section"]);
+    expect(read(file).map(privacyOf)).toEqual(Array(3).fill("other mark"));
+    expect(read(remove(file, second)).map(privacyOf)).toEqual(Array(2).fill("other mark"));
   });
 });
 
@@ -270,27 +270,23 @@ describe("a tag in a note's list item, below a nested note,", () => {
     ["a comment", item("b", "  ", "b %%aside%%") + item("c", "  ") + tag],
     ["a line after a private child", `${item("b", "  ", "b #private")}\n  mine\n\n${item("c", "  ")}${tag}`],
     ["a line of the child's", `${item("b", "  ")}${item("c", "    ", "c #private")}\n    mine\n${tag}`],
-  ])("covers the note and its children, with %s", (_, inside) => {
+  ])("holds the file back, with %s", (_, inside) => {
     const file = fileOf(inside);
-    expect(published(file)).toEqual(["before"]);
-    expect(published(byHand(file, (text) => text.replaceAll("\n", "\r\n")))).toEqual(["before"]);
-    expect(published(remove(file, idOf("a")))).toEqual(["before"]);
+    expect(published(file)).toEqual([]);
+    expect(published(byHand(file, (text) => text.replaceAll("\n", "\r\n")))).toEqual([]);
+    expect(published(remove(file, idOf("a")))).toEqual([]);
   });
 
-  it("is the note's own text, and leaves the next item public", () => {
+  it("is the note's own text", () => {
     const file = fileOf(item("b", "  ") + tag + item("after"));
     expect([bodies(file)[1], summary(file)]).toEqual(["a\n\nmore on a #private", undefined]);
-    expect(published(file)).toEqual(["before", "after"]);
     expect(bodies(remove(file, idOf("b")))[1]).toMatch(/^a\s+more on a #private$/);
   });
 
   it("outlasts an edit to a child that has taken the line for its own", () => {
     const file = fileOf(item("b", "  ", "- b") + tag);
-    expect(published(edit(file, idOf("b"), { body: `New\n\n${bodies(file)[2]}` }))).toEqual(["before"]);
+    expect(published(edit(file, idOf("b"), { body: `New\n\n${bodies(file)[2]}` }))).toEqual([]);
   });
-
-  it("leaves the outer note public", () =>
-    expect(published(fileOf(`${item("b", "  ")}${item("c", "    ")}\n    b #private\n`))).toEqual(["before", "a"]));
 
   it("still covers the text below it, if it is in a heading", () => {
     const file = fileOf(`${item("b", "  ")}\n  ## Bo #private\n\nOn Bo.\n`);
@@ -402,35 +398,34 @@ describe("privacy", () => {
 
   it("withholds a note whose tag a rule has cut off from it", () => {
     const file = byHand(three, (markdown) => markdown.replace("Two", "Two\n\n---\n\n#private"));
-    expect(read(file).map(privacyOf)).toEqual([undefined, "text below", undefined]);
+    expect(published(file)).toEqual([]);
   });
 
-  it("withholds a note whose own tagged heading has been reworded, but not one above the reader's heading", () => {
+  it("withholds a note whose own tagged heading has been reworded", () => {
     const own = edit(three, third, { body: "Three\n\n### Why #private" });
     for (const heading of ["### Why so", "## Why"])
       expect(published(byHand(own, (markdown) => markdown.replace("### Why", heading)))).not.toContain("Three");
-    expect(published(byHand(three, (markdown) => `${markdown}\n### Why #private\n`))).toContain("Three");
   });
 
   it("outlasts the addition of a note at the end, and the deletion of the note that has the tag", () => {
     const below = byHand(question, (markdown) => `${markdown}\n---\n\n#private\n`);
-    expect(read(add(below, second)).map(privacyOf)).toEqual(["text below", undefined]);
+    expect(published(add(below, second))).toEqual([]);
     const above = byHand(question, (markdown) => `${markdown}#private\n\n### More\n\nOn Bo.\n`);
     const reworded = changeSummary(above, session, { kind: "edit", id: "", fields: { body: "On Bo." } }, at);
     expect(changesFromCopy([], read(below)).added.map(privacyOf)).toEqual(["tag"]);
     for (const texts of [add(above, second), remove(above, first), reworded as NoteFileContents])
       expect(privacyOf(summaryIn(texts, session, "")!)).toBeDefined();
     const nested = { markdown: `- **Note** ^${first}\n  #private\n  - **Note** ^${second}\n    Child\n`, anchors: "" };
-    expect(read(remove(nested, first))).toMatchObject([{ body: "Child\n\n#private" }]);
+    expect(read(remove(nested, first))).toMatchObject([{ body: "Child", coveredBy: "other mark" }]);
   });
 
-  it.each(["%%", "<!--"])("lets an unclosed %s hide the rest of its own note, and no more", (mark) => {
+  it.each(["%%", "<!--"])("holds the file back for an unclosed %j, unless it was typed into a card", (mark) => {
     const body = `Shown ${mark} hidden`;
     const typed = edit(edit(three, first, { body }), third, { body });
     const written = byHand(edit(three, third, { body: "Shown %%aside%%" }), (text) =>
       text.replace("Who sets the clock?", body),
     );
-    expect([published(typed), published(written)]).toEqual([0, 1].map(() => ["Shown", "Two", "Shown"]));
+    expect([published(typed), published(written)]).toEqual([["Two"], []]);
     // Obsidian would hide the later notes.
     expect([bodies(typed)[0], typed.markdown.includes(mark)]).toEqual([body, false]);
   });
@@ -465,7 +460,7 @@ it.each([
 it("a copy gives its original new notes and paragraphs, its ticks and its privacy, but repeats nothing", () => {
   const original = remove(edit(three, second, { body: "Two, and more.\n\nMine.\n\nShort" }), third);
   const copy = byHand(edit(three, second, { body: "Two,\n\nShort and long.\n\nTheirs." }), (markdown) =>
-    markdown.replace("[ ]", "[x]").replace("**Highlight", "### Review #private\n\n$&"),
+    markdown.replace("[ ]", "[x]").replace("Three", "Three\n\n#private"),
   );
   const { added, edits } = changesFromCopy(read(original), read(copy));
   expect(added).toMatchObject([{ id: third, body: "Three\n\n#private" }]);
@@ -473,6 +468,8 @@ it("a copy gives its original new notes and paragraphs, its ticks and its privac
     { done: true },
     ["Mine.", "Short and long.", "Theirs.", "Two, and more."],
   ]);
+  const held = byHand(three, (markdown) => markdown.replace("**Highlight", "### Review #private\n\n$&"));
+  expect(changesFromCopy([], read(held)).added.map(privacyOf)).toEqual(["tag", "tag", "tag"]);
 });
 
 it.each([

@@ -88,7 +88,7 @@ const doubtfulLinks = [
 ];
 
 it.each(doubtfulLinks)("neither a note nor a question goes out with the link %j", (link) => {
-  expect(reasonsFor(note(`See ${link}`))).toEqual(["link"]);
+  expect(publicNotes([note(`See ${link}`)], known)).toEqual([]);
   expect(() => publicQuestion({ text: `Why? ${link}` }, known)).toThrow("Remove the link");
 });
 

@@ -1,6 +1,6 @@
 // Where a tag's reach ends, for each role that a block can have. `public-words.ts` has the notation.
 import { describe, expect, it } from "vitest";
-import { commentTexts, withoutComments } from "../../../../src/reading/publishing/comments";
+import { withoutComments } from "../../../../src/reading/publishing/comments";
 import { hasPrivateTag } from "../../../../src/reading/publishing/privacy";
 import {
   doubtfulTagLine,
@@ -230,8 +230,6 @@ describe("comments", () => {
 
   it("are removed even if one hides a fence from the parser", () =>
     expect(withoutComments("a <!-- x\r\n\r\n```\r\ny --> b %%z%%\r\nb")).toBe("a b\nb"));
-
-  it("are quoted without their marks", () => expect(commentTexts("a %% x %% <!-- y --> %%%%")).toEqual(["x", "y"]));
 });
 
 it("withholds from a file only what is new in it", () => {

@@ -369,16 +369,20 @@ async function readSeasonNotes(
   let withheldCount = 0;
   for (const session of season.sessions) {
     const all = shared.bySession.get(session.id) ?? [];
-    const chosen = mayPublish(season, "notes") ? publicNotes(all, { ...known, isGone: goneFrom(session) }) : [];
+    // `isFit` knows whether the season publishes its calls.
+    const around = { ...known, isGone: goneFrom(session), rules: { hasCall: () => false } };
+    const chosen = mayPublish(season, "notes") ? publicNotes(all, around) : [];
     const derived = chosen.filter((note) => isNoteOn(closed, note, session));
     if (derived.length > 0) commented.push(describeSome(derived, session, "because they are on a members-only paper"));
-    const shown = chosen.filter((note) => !derived.includes(note) && isFit(note));
-    const unfit = chosen.filter((note) => !shown.includes(note) && !derived.includes(note));
+    const fit = chosen.filter((note) => !derived.includes(note) && isFit(note));
+    // A link's label may copy one of the notes that have just been left out.
+    const shown = publicNotes(fit, around);
+    const unfit = chosen.filter((note) => !derived.includes(note) && !shown.some(({ id }) => id === note.id));
     if (unfit.length > 0)
       commented.push(describeSome(unfit, session, "because they look private, or have a call's or a person's details"));
     withheldCount += all.length - shown.length;
     if (mayPublish(season, "notes"))
-      for (const { omission, notes } of omittedNotes(all, { ...known, isGone: goneFrom(session) }))
+      for (const { omission, notes } of omittedNotes(all, around))
         if (omission !== "private") commented.push(describeSome(notes, session, omissions[omission]));
     if (shown.length === 0) continue;
     const render = createNoteRenderer(season, session, registry);

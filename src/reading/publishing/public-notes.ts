@@ -34,7 +34,7 @@ function omissionOf(note: Note, known: KnownText, publicIds: ReadonlySet<string>
   if (cause === "other mark") return "held";
   if (cause !== undefined || isOnWithheldText(note, known.isWithheld)) return "private";
   if (isOnGoneText(note, known)) return "gone";
-  if (!passesGate(note.body)) return "doubt";
+  if (!passesGate(note.body, known.rules)) return "doubt";
   if (hasDoubtfulLink(note.body, known, publicIds)) return "link";
   return hasForeignFootnote(note.body) ? "footnote" : undefined;
 }

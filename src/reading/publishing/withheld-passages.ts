@@ -5,6 +5,7 @@ import { shownWords } from "../markdown/inline-model";
 import type { Note, Quote } from "../model/note";
 import type { Scene } from "../model/scene";
 import type { Season, Session } from "../model/session";
+import type { GateRules } from "./gate";
 import { hasPrivateMarks, publicSession } from "./privacy";
 
 /** Returns whether a passage of a rendered page repeats text that is withheld. */
@@ -18,6 +19,8 @@ export interface KnownText {
   readonly isPublished: (passage: string) => boolean;
   /** See `goneFrom`. Absent if the notes' session cannot have had private text, or if its passages are not shown. */
   readonly isGone?: WithheldTest | undefined;
+  /** The gate's rules for a note's text, if they are not the default ones. */
+  readonly rules?: GateRules;
 }
 
 /** The default, so that a way out which passes nothing names no session's heading. */

@@ -1,10 +1,12 @@
 // A note on a session's withheld text never reaches the group's folder, and no export repeats a passage that has gone.
 import { beforeAll, describe, expect, it, vi } from "vitest";
+import { knownTextOf } from "../../../src/host/library/known-text";
 import { selectNotes } from "../../../src/reading/export/note-selections";
 import type { NoteTarget } from "../../../src/reading/model/note";
 import { composeBrief, describeOmitted, exportedItems } from "../../../src/reading/export/brief";
 import { composePage } from "../../../src/reading/path/compose-page";
 import { outlineOf } from "../../../src/reading/path/outline";
+import { movedTextBetween } from "../../../src/reading/season/moved-text";
 import { home, sharingAs } from "../../stand-in/window";
 import { clubFiles, noteSaying, openBoats, openClub, sessionFile } from "./club";
 import type { User } from "./scripted-user";
@@ -84,6 +86,18 @@ it("a shared note on text that has become private can be moved from its card", a
   expect((await services.notes.index.notesOf(entry)).map(({ isExposed }) => isExposed)).toEqual([true, undefined]);
   await change({ kind: "edit", id: "n-1", fields: {} });
   expect([filesWith("SECRET", "/club/notes"), filesWith("MINE", home)]).toEqual([[], [personal]]);
+});
+
+it("a note on text that has moved to the members-only folder stays on it, and out of exports", async () => {
+  const shown = `${clubFiles[sessionFile]}\nOars row the boats.\n`;
+  const moved = movedTextBetween(`${shown}\nSECRET sank the boats twice.\n`, shown);
+  const withMoved = { [sessionFile]: shown, [sessionFile.replace(/[^/]+$/, "members-only/$&")]: moved, ...stored };
+  const { services } = await openClub({ files: withMoved, settings });
+  const { call, entry } = await openBoats(services);
+  const { notes } = await call("ready", {});
+  expect(entry.session.body).toContain(notes[0]?.target.quote?.exact);
+  expect(notes.map(({ coveredBy }) => coveredBy)).toEqual(["passage", undefined]);
+  expect(selectNotes(notes, knownTextOf(entry)).paper.notes.map(({ body }) => body)).toEqual(["PLAIN"]);
 });
 
 it("a located file with such a note is not moved into the group's folder", async () => {

@@ -1,6 +1,7 @@
 // Which of a season's papers, notes and pages a website takes, and what a guide keeps of its meeting.
 import { basename } from "node:path";
 import { describe, expect, it } from "vitest";
+import { movedTextBetween } from "../../../src/reading/season/moved-text";
 import { addNotes } from "../../../src/reading/notes/notes";
 import { redactSeason, unredacted } from "../../../src/site/private-text";
 import {
@@ -152,6 +153,18 @@ describe("a shared note", () => {
     expect(site.content.notes.get("s1")?.map((note) => note.body)).toEqual([body]);
   });
 
+  it.each([true, false])("on moved text stays off the site (the members-only folder is there: %s)", async (isThere) => {
+    const shown = session(1, "Oars row the boats.");
+    const moved = movedTextBetween(session(1, "Oars row the boats.\n\nThe harbour master is leaving."), shown);
+    const noteOn = (words: string, at: number): string => `## Note on a passage ^n-${at}\n\n> ${words}\n\nSo ${at}.\n`;
+    const site = await publish("publish: [notes]", {
+      "1-a.md": shown,
+      ...(isThere && { "members-only/1-a.md": moved }),
+      [`${notesPath}.md`]: ["master is leaving", "Oars row"].map(noteOn).join("\n"),
+    });
+    expect(site.content.notes.get("s1")?.map(({ body }) => body)).toEqual(["So 1."]);
+  });
+
   it("with the season's only call is listed as withheld", async () => {
     const site = await publish("publish: [notes]", { [`${notesPath}.md`]: `## Note ^n-a\n\nAt ${link}` });
     expect(site.disclosure().withheld).toContainEqual(expect.stringMatching(/1 note on session 1 \(bo\).*a call/));
@@ -168,7 +181,7 @@ describe("a shared note", () => {
       "notes",
       [
         "3 notes, marked as private or on text that is private or has changed",
-        "Of those, 2 notes on session 1 (bo), because a “%%” or “<!--” in their quotation, or higher up in the file, opens a comment",
+        "Of those, 2 notes on session 1 (bo), held back by a private mark elsewhere in the file",
       ],
     ],
     ["", ["3 notes"]],

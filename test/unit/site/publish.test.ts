@@ -209,7 +209,7 @@ describe("publishing a season", () => {
     const site = project();
     site.write("sessions/spring/season.md", seasonText("publish: [notes]\n"));
     site.write("notes/spring/2-clocks.md", "**Note** ^n-aaaaaaaaa1\n\na\n\n%%\n\n**Note** ^n-aaaaaaaaa2\n\nb\n");
-    expect((await site.prepare()).withheld.join()).toMatch(/1 note on session 2 \(The organiser\).*opens a comment/);
+    expect((await site.prepare()).withheld.join()).toMatch(/1 note on session 2 \(The organiser\), held back/);
   });
 
   it("lists the address for questions among what becomes public", async () => {

@@ -8,11 +8,7 @@ import {
   outlyingTagLine,
   withoutTaggedSeasonText,
 } from "../../../../src/site/compat/private-files";
-import {
-  withheldLines,
-  withoutNewPrivateText,
-  withoutPrivateText,
-} from "../../../../src/site/compat/private-text";
+import { withheldLines, withoutNewPrivateText, withoutPrivateText } from "../../../../src/site/compat/private-text";
 import { cue, expectOnlyPublicWords, lines, wordsKept } from "./public-words";
 
 const table = "¦ x ¦|¦---¦|¦ y ¦";

@@ -122,7 +122,7 @@ const unescapePoints: Conversion = (text, base) =>
       : whole,
   );
 
-/** The call used to be in `where` or in an unplaced line. It moves only if one of the page's `versions` gives a call. */
+/** The call used to be in `where` or in an unplaced line. It moves only if one of the page's `versions` has one. */
 export function withCallField(text: string, ...versions: readonly string[]): string {
   const { where, call } = locationIn(fieldsOf(text));
   if (call !== undefined || versions.every((version) => fieldsOf(version).call === undefined)) return text;

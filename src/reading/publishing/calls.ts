@@ -39,7 +39,7 @@ const secretLabel = String.raw`\b(?:password|passphrase|passwort|pwd|pin|(?:acce
 const suspectedDetail = anyOf(
   String.raw`(?:discord\.gg|discord\.com/invite)/`,
   String.raw`${secretLabel}[*_]*:[*_ \t]*(?!(?:string|number|boolean|true|false)\b)[^\s*_]\S*(?:[.,;!)]|[ \t]*$)(?!\S)`,
-  String.raw`^[\s*_>+-]*${secretLabel}[*_]*:[*_ \t]*(?!(?:string|number|boolean|true|false)\b)[^\s*_]`,
+  String.raw`^[ \t*_>+-]*${secretLabel}[*_]*:[*_ \t]*(?!(?:string|number|boolean|true|false)\b)[^\s*_]`,
   String.raw`${secretLabel}\b${beforeValue}\W{0,3}(?:[a-z]+\d\w*|\d{4}\w*)\b(?! (?!at|for|on|to|and|or|if)[a-z])`,
 );
 

@@ -6,11 +6,9 @@ import type { Season } from "../model/session";
 import { doubtReasons, findDoubts, refuseDoubts } from "../publishing/gate";
 import { type Public, publicSeason } from "../publishing/privacy";
 
-const textFields = [...meetingTexts, "notes"] as const;
-
 /** `saved` is the meeting as its owner sees it, with any text that has been moved out, and `shown` is its file's. */
 function withoutMovedText(meeting: PlannedMeeting, saved: PlannedMeeting, shown: PlannedMeeting): PlannedMeeting {
-  const unedited = textFields.filter((field) => meeting[field] === saved[field]);
+  const unedited = meetingTexts.filter((field) => meeting[field] === saved[field]);
   const papers = meeting.papers.flatMap((paper) => {
     const [was, open] = [saved, shown].map((each) => each.papers.find(({ id }) => id === paper.id));
     return was && (!open || was.link === paper.link) ? (open ?? []) : paper;
@@ -19,7 +17,11 @@ function withoutMovedText(meeting: PlannedMeeting, saved: PlannedMeeting, shown:
 }
 
 function refuseMarks(meeting: PlannedMeeting, row: number): void {
-  const texts = [...textFields.map((field) => meeting[field]), ...meeting.papers.flatMap((it) => [it.title, it.link])];
+  const texts = [
+    ...meetingTexts.map((field) => meeting[field]),
+    meeting.notes,
+    ...meeting.papers.flatMap((it) => [it.title, it.link]),
+  ];
   const doubts = findDoubts(texts.join("\n\n"));
   const mark = doubts.find(({ kind }) => kind === "tag" || kind === "comment");
   if (mark) throw new Error(`Meeting ${row + 1}: ${doubtReasons[mark.kind]}`);

@@ -3,8 +3,6 @@ import { decodeHTML } from "entities";
 import { escapeRegExp } from "../../base/text";
 import { anyUrl, credentialLabel, type Location, withheldText, withoutMaps } from "./location";
 
-export { publicPart, splitLocation, withheldText } from "./location";
-
 /** The join URLs of common services. Other services are recognised once a `call` field names them. */
 export const callService = new RegExp(
   [

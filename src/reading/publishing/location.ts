@@ -58,3 +58,10 @@ export function publicPart(text: string): string {
   const start = withoutMaps(text).search(callStart);
   return start < 0 ? text : `${withoutConnective(text.slice(0, start).replace(openLink, "$1"))} ${withheldText}`;
 }
+
+/** Omits a session's or a season's call, which an older one gives in `where`. */
+export const withoutCall = <Part extends Location>(part: Part): Part => ({
+  ...part,
+  where: splitLocation(part.where ?? "").where,
+  call: undefined,
+});

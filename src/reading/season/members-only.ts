@@ -2,7 +2,6 @@
 // ignored file, and are put back into the season's texts in memory. importer/season/private-details.ts takes them out.
 import { parse, stringify } from "yaml";
 import { isObject } from "../../base/json";
-import { endingInBlankLine } from "../lossless";
 import { findFrontMatter } from "../markdown/front-matter";
 import { detailsFile } from "../publishing/audience";
 import { type Location, publicPart, splitLocation, withheldText } from "../publishing/location";
@@ -102,14 +101,10 @@ export function withDetails(text: string, details: FileDetails | undefined): str
   return setKeptLines([...extractKeptLines(whole).filter((line) => !replaced.has(line)), ...notes])(whole);
 }
 
-const shownHeading = "## For members only";
-
-/** Returns a file as members see it. Every line keeps its number, so that problems still point at it. */
-export function showingDetails(text: string, details: FileDetails | undefined): string {
-  if (details === undefined) return text;
-  const { notes = [], calls = [] } = details;
+/** Returns the section in which members see a file's paragraphs and notes, or nothing if it has none. */
+export function detailsSection({ notes = [], calls = [] }: FileDetails = {}): string {
   const blocks = [...calls, ...(notes.length === 0 ? [] : [fenceKeptLines(notes)])];
-  return blocks.length === 0 ? text : `${endingInBlankLine(text)}${[shownHeading, ...blocks].join("\n\n")}\n`;
+  return blocks.length === 0 ? "" : `${["## For members only", ...blocks].join("\n\n")}\n`;
 }
 
 /** Gives members the calls that are kept out of Git. A field added to the text would shift the lines below it. */
@@ -124,13 +119,4 @@ export function withStoredCalls(parsed: ParsedSeason, details: Details): ParsedS
   const sessions = parsed.sessions.map((each) => ({ ...each, session: restore(each.session, each.session.fileName) }));
   const season = { ...restore(parsed.season, "season.md"), sessions: sessions.map(({ session }) => session) };
   return { ...parsed, season, sessions };
-}
-
-/** Undoes `showingDetails` in a parsed session or season, and omits its call. */
-export function withoutShownDetails<Part extends Location & { readonly body: string }>(
-  part: Part,
-  keepsCalls: boolean,
-): Part {
-  const [body = ""] = part.body.split(`\n${shownHeading}\n`);
-  return { ...part, body, ...(!keepsCalls && { where: splitLocation(part.where ?? "").where, call: undefined }) };
 }

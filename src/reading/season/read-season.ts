@@ -8,7 +8,7 @@ import { detailsFile, isMembersOnly, mayPublish, minutesFileOf, movedTextFileOf 
 import { callTest } from "../publishing/calls";
 import { isPrivateFile } from "../publishing/private-files";
 import { doubtsIn, factsOf } from "./gated-files";
-import { damagedDetails, parseDetails, showingDetails, withStoredCalls } from "./members-only";
+import { damagedDetails, detailsSection, parseDetails, withStoredCalls } from "./members-only";
 import { withMovedText } from "./moved-text";
 import { remarksFileOf, withRemarks } from "../remarks/attach-remarks";
 import { isRemarksFile } from "../session/remarks-file";
@@ -84,8 +84,7 @@ export function readSeason(
   /** `textOf` returns a file's text in this version, or undefined to omit the file. */
   const parseVersion = (textOf: (file: SessionFile) => string | undefined): Version => {
     const texts = files.flatMap((file) => {
-      const text = textOf(file);
-      const shown = text && showingDetails(text, details?.[file.fileName]);
+      const shown = textOf(file);
       return shown === undefined ? [] : shown === file.source ? file : { ...file, source: shown };
     });
     const own = parseSeason(texts.find(({ fileName }) => fileName === "season.md")?.source, folderName);
@@ -106,14 +105,18 @@ export function readSeason(
   const stored = parseVersion((file) => joined(file.source, minutesOf(file)));
 
   const movedFrom = ({ fileName }: Pick<SessionFile, "fileName">): string => ignored(movedTextFileOf(fileName)) ?? "";
+  const detailsOf = ({ fileName }: SessionFile): string => detailsSection(details?.[fileName]);
+  const hasMovedText = (file: SessionFile): boolean => movedFrom(file) + detailsOf(file) !== "";
+  const withDetails = (text: string, file: SessionFile): string =>
+    detailsOf(file) === "" ? text : endingInBlankLine(text) + detailsOf(file);
   const restored = (placesFields: boolean): Version =>
     parseVersion((file) =>
       joined(
-        withMovedText(file.source, movedFrom(file), placesFields),
+        withDetails(withMovedText(file.source, movedFrom(file), placesFields), file),
         minutesOf(file).map((each) => ({ ...each, source: withMovedText(each.source, movedFrom(each)) })),
       ),
     );
-  const inPlace = [...files, ...files.flatMap(minutesOf)].some(movedFrom) ? restored(true) : stored;
+  const inPlace = [...files, ...files.flatMap(minutesOf)].some(hasMovedText) ? restored(true) : stored;
   // A field may no longer fit, as when the planner has written it again.
   const whole = errorCount(inPlace) > errorCount(stored) ? restored(false) : inPlace;
 
@@ -152,7 +155,7 @@ export function readSeason(
   const shown = doubts.length + withheld.size === 0 ? stored : parseVersion(publicText);
   const privacyOf = <Part>(parts: readonly SessionFile[], publicVersion: Part) => {
     const own = doubtsAbout(parts);
-    const differs = own.length > 0 || parts.some((file) => withheld.has(file) || movedFrom(file) !== "");
+    const differs = own.length > 0 || parts.some((file) => withheld.has(file) || hasMovedText(file));
     return { ...(differs && { publicVersion }), ...(own.length > 0 && { doubts: own }) };
   };
 

@@ -5,7 +5,7 @@ import { renderHtmlExport } from "../../../src/reading/export/export-html";
 import { formatPlainCitation } from "../../../src/reading/model/citation";
 import { publicSeason, publicSession } from "../../../src/reading/publishing/privacy";
 import type { Reading } from "../../../src/reading/model/session";
-import { publicPart } from "../../../src/reading/publishing/calls";
+import { publicPart } from "../../../src/reading/publishing/location";
 import { questionLink } from "../../../src/wire/question-url";
 import { readLink, writeRunLink } from "../../../src/wire/link-text";
 import { parseWebLink, withAnchor } from "../../../src/wire/site-links";

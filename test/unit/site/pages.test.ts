@@ -286,7 +286,7 @@ it.each([
   ["", []],
 ])("with %j, a session's page has the buttons %j, and names a move", async (fields, buttons) => {
   const read = await publish({
-    seasonFields: `where: Room 4 and https://meet.example/abc\n${fields}`,
+    seasonFields: `where: Room 4\ncall: https://meet.example/abc\n${fields}`,
     sessions: [[`${topic}\nmeeting: 2099-03-06\nmovedFrom: 2099-03-05`]],
   });
   const page = read("sessions/club/s1.html");

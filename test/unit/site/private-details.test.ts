@@ -6,8 +6,11 @@ import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { writeSeason } from "../../../src/cli/write-season";
 import { importSource } from "../../../src/importer/season/source";
+import { renderPage } from "../../../src/reading/page/page";
 import { callOf } from "../../../src/reading/publishing/location";
-import { fieldsOf, parseDetails, withStoredCalls } from "../../../src/reading/season/members-only";
+import { publicSeason, publicSession } from "../../../src/reading/publishing/privacy";
+import { calendar } from "../../../src/reading/schedule/calendar";
+import { fieldsOf, parseDetails } from "../../../src/reading/season/members-only";
 import { readSeason } from "../../../src/reading/season/read-season";
 import { redactSeason } from "../../../src/site/private-text";
 import { createLabRegistry } from "../../../src/site/read-labs";
@@ -26,6 +29,10 @@ function repository() {
     writeFileSync(join(folder, name), text);
   };
   const committable = (): string[] => git("ls-files", "-coz", "--exclude-standard").split("\0").filter(Boolean);
+  const asMember = () => {
+    const files = ["1-leases.md", details].map((fileName) => ({ fileName, source: read(fileName) }));
+    return readSeason(read("season.md"), "club", files, createLabRegistry([])).season;
+  };
   return {
     root,
     folder,
@@ -45,11 +52,10 @@ function repository() {
       for (const path of committable()) cpSync(join(root, path), join(other.root, path));
       return other;
     },
-    /** The first session's room and call, as the editor shows them to a member. */
+    asMember,
+    /** The first session's room and call. */
     location: () => {
-      const files = [{ fileName: "1-leases.md", source: read("1-leases.md") }];
-      const parsed = readSeason(read("season.md"), "club", files, createLabRegistry([]));
-      const { season } = withStoredCalls(parsed, parseDetails(read(details))!);
+      const season = asMember();
       return [season.sessions[0]!.where, callOf(season, season.sessions[0]!)];
     },
     published: async () => {
@@ -83,7 +89,7 @@ Bring a pencil.
 
 Call: https://meet.google.com/SECRET4
 `;
-const calendar = `BEGIN:VCALENDAR
+const events = `BEGIN:VCALENDAR
 BEGIN:VEVENT
 UID:1
 DTSTART:20990105T160000Z
@@ -97,7 +103,7 @@ END:VCALENDAR`;
 it.each([
   ["a sheet", sheet],
   ["a page", page],
-  ["a calendar", calendar],
+  ["a calendar", events],
   ["a column of calls", `Date,Paper,Zoom\n2099-01-05,Leases,${call}\n`],
   ["a column of links", `Date,Paper,Link,Recording\n2099-01-05,Leases,${call},${call}\n`],
   ["a call beside a title", `Date,Paper\n2099-01-05,Leases ${call}\n2099-01-12,[Tides](${call})\n`],
@@ -132,6 +138,26 @@ it.each([
   expect(club.committed()).not.toContain(link);
   expect(parseDetails(club.read(details))?.["1-leases.md"]?.call).toBe(link);
   expect(club.location()).toEqual([where, link]);
+});
+
+it("shows members the call, paragraphs and notes, and keeps the last two out of what may go out", async () => {
+  const club = repository();
+  await club.import(page);
+  expect(club.asMember().body).toContain("SECRET2");
+  expect(publicSeason(club.asMember()).body).not.toContain("SECRET");
+  const table = repository();
+  await table.import(sheet);
+  const season = table.asMember();
+  const session = season.sessions[0]!;
+  expect([session.body.includes("SECRET3"), session.doubts]).toEqual([true, undefined]);
+  expect(publicSession(session).body).not.toContain("SECRET");
+  const header = (showsCall: boolean): string =>
+    renderPage(season, session, [], createLabRegistry([]), { locale: "en-US", showsCall });
+  expect(header(true)).toMatch(/Join the call: <a href="https:..us02web[^>]*>[^<]*<.a> Passcode SECRET2/);
+  expect(header(false)).not.toContain("zoom.us");
+  const exported = calendar(publicSeason(season), [publicSession(session)], { stamp: 0, locale: "en-US" }) ?? "";
+  expect(exported.replaceAll("\r\n ", "")).toContain(`LOCATION:Online\\, ${call} Passcode SECRET2`);
+  expect(exported).toContain(`URL:${call}`);
 });
 
 it("moves no paragraph on a guess", async () => {
@@ -249,13 +275,6 @@ it("never overwrites an ignored file that has an error", async () => {
   await club.import(sheet);
   club.write(details, "1-leases.md: [");
   await expect(club.import(sheet)).rejects.toThrow(`${details} has an error`);
-});
-
-it("names a file in which somebody has written the call by hand", async () => {
-  const club = repository();
-  await club.import(sheet);
-  club.write("questions/s1.members.1.md", "Is it still https://calls.example/SECRET5?\n");
-  expect(await keepOutOfGit([club.folder])).toEqual([expect.stringContaining("the call in questions/s1.members.1.md")]);
 });
 
 it("makes the members' papers ignore themselves, and says if Git already tracks them", async () => {

@@ -1,7 +1,7 @@
 // The commands Export Calendar, Add Meeting to Calendar and Export Reading Group Page, which save a season or session
 // for use in other programs.
 import * as vscode from "vscode";
-import { withoutShownDetails } from "../../../reading/season/members-only";
+import { withoutCall } from "../../../reading/publishing/location";
 import { publicSeason, publicSession } from "../../../reading/publishing/privacy";
 import { withdrawnQuestions } from "../../../reading/minutes/withdrawn-minutes";
 import { withoutUnpublishedMinutes } from "../../../reading/minutes/public-minutes";
@@ -45,10 +45,7 @@ export async function exportPage(services: FeatureServices, subject: unknown): P
   const whole = publicSeason(season.season);
   // The page is made to be committed, so it leaves out what the season keeps out of Git.
   const keepsCalls = whole.audience === "internal" || whole.publish?.includes("call-links") === true;
-  const shown = {
-    ...withoutShownDetails(whole, keepsCalls),
-    sessions: whole.sessions.map((each) => withoutShownDetails(each, keepsCalls)),
-  };
+  const shown = keepsCalls ? whole : { ...withoutCall(whole), sessions: whole.sessions.map(withoutCall) };
   const page = (uri: vscode.Uri): string =>
     writeGroupPage(withoutUnpublishedMinutes(shown, notes, Date.now()), (file) =>
       relativePath(uri.path, vscode.Uri.joinPath(folder, file).path),

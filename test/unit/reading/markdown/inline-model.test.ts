@@ -3,7 +3,7 @@ import { readInlines, readLinks, shownWords, writeLink } from "../../../../src/r
 import { sliceOf } from "../../../../src/reading/markdown/spans";
 import { withoutPrivateParts } from "../../../../src/reading/publishing/private-fields";
 import { privateLinkKeys } from "../../../../src/reading/publishing/private-links";
-import { publicPart } from "../../../../src/reading/publishing/calls";
+import { publicPart } from "../../../../src/reading/publishing/location";
 
 it.each([
   ["a [![b](c(1).png)](d 'e') f", ["link [![b](c(1).png)](d 'e')", "picture ![b](c(1).png)"]],

@@ -1,10 +1,18 @@
-// A call's address, number or passcode withholds the text between the headings around it, and rewrites nothing.
+// A call in the text stops publishing until it is moved. The room is published whole, and the `call` field is not.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { expect, it } from "vitest";
-import { season, session } from "./club-folder";
+import { season } from "./club-folder";
 import { website } from "./website";
 
 const link = "https://us02web.zoom.us/j/81234567890?pwd=abcDEF";
 const inSection = (text: string): string => `PLAIN1\n\n## Joining\n\n${text}\n\n## After\n\nPLAIN2`;
+
+async function wordsAfterMove(site: ReturnType<typeof website>): Promise<readonly string[]> {
+  expect(await site.doubts()).not.toEqual([]);
+  await site.move();
+  return (await site.publish()).words;
+}
 
 it.each([
   `Say SECRET.\n\nJoin at ${link}`,
@@ -25,16 +33,8 @@ it.each([
   "More phone numbers: https://tel.meet/abc-defg-hij?pin=SECRET",
   "Watch https://video.example/rec/1?pwd=SECRET",
   "Join (call link not published)\n\nPassword SECRET",
-])("withholds the section that has %j", async (text) => {
-  expect((await website(inSection(text)).publish()).words).toEqual(["PLAIN1", "PLAIN2"]);
-});
-
-it("names the section in the review, unless its heading has the call", async () => {
-  const { withheld } = await website(`${inSection(link)}\n\n## At ${link}`).publish();
-  expect(withheld.filter((line) => line.includes("because of a call"))).toEqual([
-    expect.stringMatching(/^The text under “Joining” in 1-a\.md/),
-    expect.stringMatching(/^The section on line 20 in 1-a\.md/),
-  ]);
+])("stops at %j, and moves its section", async (text) => {
+  expect(await wordsAfterMove(website(inSection(text)))).toEqual(["PLAIN1", "PLAIN2"]);
 });
 
 it.each([
@@ -43,49 +43,43 @@ it.each([
   ["Room 4, or dial 812 3456 7890", "The number is 81234567890."],
   ["https://talk.example/club?key=lamp", "Join talk.example/club"],
   ["Attic, passcode 441788", "Type 441788."],
-])("if the group meets at %j, withholds the section that says %j", async (where, text) => {
+])("if the group meets at %j, moves the section that says %j", async (where, text) => {
   const site = website(inSection(`${text} SECRET`), { "season.md": season(`where: ${where}`) });
-  expect((await site.publish()).words).toEqual(["PLAIN1", "PLAIN2"]);
+  expect(await wordsAfterMove(site)).toEqual(["PLAIN1", "PLAIN2"]);
 });
 
-it("rewrites no sentence in a season that has a call", async () => {
+it("doubts no ordinary sentence in a season that has a call", async () => {
   const sentences = [
     "The attack on the password: hashing is too cheap.",
     "Hardware guards the passcode: a separate chip counts the attempts.",
     "See the PIN: 2005 paper on instrumentation.",
     "Read https://talk.example/papers and https://zoom.us/rec/talk first.",
   ];
-  const site = website(sentences.join("\n\n"), { "season.md": season("where: https://talk.example/club") });
+  const site = website(sentences.join("\n\n"), { "season.md": season("call: https://talk.example/club") });
   await site.publish();
   for (const sentence of sentences)
     expect(site.read("sessions/club/s1.html").replace(/<[^>]*>/g, "")).toContain(sentence);
 });
 
-it("withholds a link whose definition, in another section, is a call", async () => {
+it("moves a link whose definition, in another section, is a call", async () => {
   const site = website(`${inSection("Join [here][call], and say SECRET.")}\n\n## Links\n\n[call]: ${link}`);
-  expect((await site.publish()).words).toEqual(["PLAIN1", "PLAIN2"]);
+  expect(await wordsAfterMove(site)).toEqual(["PLAIN1", "PLAIN2"]);
 });
 
-it("withholds only the question, field or note that has a call, and no more for a call that is private anyway", async () => {
-  const questions = [`SECRET at ${link}?`, "PLAIN2?"].map((text, at) => `::: point s1.members.${at + 1}\n${text}\n:::`);
-  const body = `- PLAIN1\n- ${link} #private\n\n## Discussion\n\n${questions.join("\n\n")}`;
-  const site = website("", {
-    "season.md": season("publish: [notes]"),
-    "1-a.md": session(1, body).replace("title: Boats", "$&\nrecording: https://zoom.us/rec/share/a?pwd=SECRET"),
-    "../../notes/club/1-a.bo.md": `## Note ^n-a\n\nSECRET\n\nAt ${link}\n\n## Note ^n-b\n\nPLAIN3`,
-  });
-  expect((await site.publish()).words).toEqual(["PLAIN1", "PLAIN2", "PLAIN3"]);
-});
-
-it("stops at a call in a session's title, which would withhold the whole session", () =>
-  expect(website("", { "1-a.md": session(1).replace("Boats", `Boats at ${link}`) }).prepare()).rejects.toThrow(
-    /1-a\.md:1: This file's title has a call/,
-  ));
+const room = "PLAIN1 library, https://maps.app.goo.gl/PLAIN2";
+const call = "https://talk.example/SECRET";
 
 it.each([
-  ["", ["PLAIN1"]],
-  ["publish: [call-links]", ["PLAIN1", "SECRET"]],
-])("with %j, an attached text that has a call gives %j", async (fields, words) => {
-  const site = website("[PLAIN1](a.txt)", { "season.md": season(fields), "a.txt": `SECRET ${link}` });
+  ["", ["PLAIN1", "PLAIN2"]],
+  ["publish: [call-links]", ["PLAIN1", "PLAIN2", "SECRET"]],
+])("with %j, a room with a map and a call give %j", async (fields, words) => {
+  const site = website("", { "season.md": season(`where: ${room}\ncall: ${call}\n${fields}`) });
   expect((await site.publish()).words).toEqual(words);
+});
+
+it("asks about a call in the room, and Make private gives it its own field", async () => {
+  const site = website("", { "season.md": season(`where: ${room}, or ${call}`) });
+  expect(await site.answer("private")).toHaveLength(1);
+  expect((await site.publish()).words).toEqual(["PLAIN1", "PLAIN2"]);
+  expect(readFileSync(join(site.folder, "season.md"), "utf8")).toContain(`call: "${call}"`);
 });

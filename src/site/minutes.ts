@@ -1,7 +1,7 @@
 // Whether a website has a session's minutes, and where it puts them.
 import { hasMinutes, minutesLines, plainMinutesAnchor } from "../reading/minutes/minutes-section";
 import { escapeMarkdown } from "../reading/markdown/text-as-markdown";
-import { isMinutesTitle } from "../reading/publishing/minutes-title";
+import { saysMinutes } from "../reading/publishing/labels";
 import { pointComment } from "../reading/minutes/minutes";
 import { guideAuthor } from "../reading/model/point-header";
 import { currentSections } from "../reading/session/sections";
@@ -11,7 +11,7 @@ import type { Session } from "../reading/model/session";
 export const holdsMinutes = (session: Session): boolean =>
   hasMinutes(session) ||
   currentSections(session).some(
-    ({ anchor, level, title }) => isMinutesTitle(title) && (anchor !== plainMinutesAnchor || level > 2),
+    ({ anchor, level, title }) => saysMinutes(title) && (anchor !== plainMinutesAnchor || level > 2),
   );
 
 /** The headings of minutes omit the askers, so that a site can withhold names by removing them from the questions. */

@@ -10,7 +10,7 @@ const AREAS = {
   notes: /^src\/host\/notes\//,
   library: /^src\/host\/library\/(progress|paper-progress|reading-state|papers\/)/,
   privacy:
-    /^src\/(reading\/(notes\/private-notes|last-check\/|publishing\/)|site\/(call-links|disclosure|image-metadata|members-only|minutes|note-pictures|priva|public-season|published-note-files|record-audience))/,
+    /^src\/(reading\/(notes\/private-notes|publishing\/)|site\/(call-links|disclosure|image-metadata|members-only|minutes|note-pictures|priva|public-season|published-note-files|record-audience))/,
   "notes-page": /^src\/webview\/notes\//,
 };
 type Area = keyof typeof AREAS;

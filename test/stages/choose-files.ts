@@ -27,7 +27,7 @@ interface Guard {
 const PRIVACY: Guard = {
   code: /^src\/(?:base|reading|migrations|importer|site|host|cli)\//,
   tests: [
-    /\/(?:publishing|last-check)\/|priva|refusals|secrets|ways-out|commentary|group-gate|attach-copies/,
+    /\/publishing\/|priva|refusals|secrets|ways-out|commentary|group-gate|attach-copies/,
     /\/site\/(?:broken-filter|calls|clean-drawing|image-metadata|note-pictures|published-remarks|remarks|repository|shared-questions)\./,
   ],
 };

@@ -1,6 +1,7 @@
 // Recognises the labels, other than our tag, that an author may expect to hold text back, and the titles of minutes.
 // These are guesses, so they only raise doubts.
 import { editDistance } from "../closest-match";
+import { isMinutesTitle } from "./minutes-title";
 
 /** The title of a section, a folded part, a callout or a file, a line in bold, or a label of a few words. */
 const titlePattern =
@@ -46,11 +47,11 @@ export const hasPrivateLabel = (line: string, isField: boolean): boolean =>
   hasMistypedTag(line) ||
   otherMarks.some((mark) => mark.test(line));
 
-/** A duration, as in “Presentation (20 minutes)” or “Raft in ten minutes”, and “Minutes matter” are not minutes. */
-const minutesTitle =
-  /(?:^\W*(?:\d+[.)]\W*)?|[:(–—]\W*|\s-\s|\b(?:meeting|draft|our|the|group|session \d+|week['’]s|\d{4}|\d+[/.]\d+[/.]\d+|\d{4}-\d\d-\d\d|(?:jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|mon|tue|wed|thu|fri|sat|sun)[a-z]*(?: \d+)?)\s+)_*(?:minutes|meeting notes)[*_]*(?:\s*$|\s*[^\p{L}\s*_]|\s+(?:of|from|for|on|and(?! (?:hours|seconds|days))|by|taken|jan|feb|mar|apr|may|jun|jul|aug|sep|oct|nov|dec|mon|tue|wed|thu|fri|sat|sun))/iu;
+/** As in “Presentation (20-30 minutes)”, where the numbers could be a date. */
+const duration = /(?<![\d/.-])\d{1,3}[-.]\d{1,3} minutes/gi;
 
-export const saysMinutes = (title: string): boolean => minutesTitle.test(title);
+export const saysMinutes = (title: string): boolean =>
+  isMinutesTitle(title.replace(duration, "").replace(/meeting notes/gi, "minutes"));
 
 export const looksLikeMinutes = (line: string): boolean =>
   /^[\s>]*<!--\s*point:/i.test(line) ||

@@ -8,7 +8,7 @@ const before = String.raw`^\W*(?:\d+[.)]\W*)?|[:(–—-]\W*|\b(?:meeting|draft|
 const after = String.raw`[*_]*(?:\s*$|\s*[^\p{L}\s*_]|\s+(?:(?:of|from|for|on|and(?! (?:hours|seconds|days))|by|taken)\b|${dateWord}))`;
 const minutesTitle = new RegExp(`(?:${before})_*minutes${after}`, "iu");
 
-/** Generous, because it decides what is withheld. */
+/** Generous, because a miss would publish the minutes. */
 export const isMinutesTitle = (title: string): boolean => /minutes/i.test(title) && minutesTitle.test(title);
 
 const occasion = String.raw`(?:(?:of|from|for|on)\s+(?:the\s+|our\s+)?)?(?:meeting|session|\d|${dateWord})`;

@@ -5,7 +5,6 @@ import { lettersAndDigits } from "../../base/text";
 import type { Note } from "../model/note";
 import type { DiscussionPoint, Season, Session } from "../model/session";
 import { hasNoteLink } from "./note-link-labels";
-import { hasUnpairedMark, isOnlyRanges } from "./private-ranges";
 
 declare const filtered: unique symbol;
 
@@ -28,10 +27,6 @@ const privateTag =
 
 /** The first test is much faster, and rules out most texts. */
 export const hasPrivateTag = (text: string): boolean => /private|public::/i.test(text) && privateTag.test(text);
-
-/** Whether the text of a note makes all of that note private. */
-export const makesNotePrivate = (text: string): boolean =>
-  hasPrivateTag(text) || hasUnpairedMark(text) || isOnlyRanges(text);
 
 export const withoutPrivateTags = (text: string): string => text.split(privateTag).join("");
 

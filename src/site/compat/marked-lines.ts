@@ -4,7 +4,7 @@ import { linesWithoutCode } from "../../reading/markdown/inline-model";
 import { isInArticle } from "../../reading/markdown/text-sections";
 import type { DiscussionPoint } from "../../reading/model/session";
 import { textOf } from "./block-roles";
-import { isMinutesTitle } from "./minutes-title";
+import { isMinutesTitle } from "../../reading/publishing/minutes-title";
 import { hasPrivateTag, newPrivateLineTest } from "../../reading/publishing/privacy";
 import { type LineRange, type MarkedText, nextHeadingLine, type Position, sectionFrom } from "./private-blocks";
 import { findRanges, hasRangeMark, withoutRangeMarks } from "./private-ranges";

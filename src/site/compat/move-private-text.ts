@@ -32,7 +32,7 @@ import { publishesMinutesOf } from "../season-doubts";
 import { isInSessions } from "../season-layout";
 import { editFiles, explainingFailure } from "../write-files";
 import { callTest } from "./calls";
-import { isMinutesTitle } from "./minutes-title";
+import { isMinutesTitle } from "../../reading/publishing/minutes-title";
 import { oldPublicText, type OldRules, withoutOldMinutes } from "./old-filter";
 import { withoutPrivateFields } from "./private-fields";
 import { isPrivateFile as wasPrivateFile } from "./private-files";

@@ -3,7 +3,7 @@
 import { indentOf } from "../../base/text";
 import { allBlocks, type Block, type Container, type Fence, linesOfBlock } from "../../reading/markdown/block-model";
 import { isInArticle } from "../../reading/markdown/text-sections";
-import { isMinutesTitle } from "./minutes-title";
+import { isMinutesTitle } from "../../reading/publishing/minutes-title";
 import {
   endsWithTagComment,
   isCaption,

@@ -30,7 +30,9 @@ it.each([
     await expect(site.prepare()).rejects.not.toThrow("SECRET");
     await (way === "move" ? site.move() : site.answer("private"));
     expect([way, (await site.publish()).words]).toEqual([way, ["PLAIN1", "PLAIN2"]]);
-    expect([textOf(site.folder), textOf(site.folder, "members-only/1-a.md")].map((each) => each.includes("SECRET"))).toEqual([false, true]);
+    expect(
+      [textOf(site.folder), textOf(site.folder, "members-only/1-a.md")].map((each) => each.includes("SECRET")),
+    ).toEqual([false, true]);
   }
 });
 
@@ -68,7 +70,10 @@ it("writes no answer into a file that has changed since the question", async () 
   const answer = (await site.doubts())[0]?.answers().private;
   writeFileSync(join(site.folder, "1-a.md"), session(1, "New words.\n\nSECRET #private"));
   expect(() => answer?.write()).toThrow("has changed it");
-  expect([textOf(site.folder).includes("New words."), existsSync(join(site.folder, "members-only/1-a.md"))]).toEqual([true, false]);
+  expect([textOf(site.folder).includes("New words."), existsSync(join(site.folder, "members-only/1-a.md"))]).toEqual([
+    true,
+    false,
+  ]);
 });
 
 it("puts moved text where Git ignores it, and keeps Windows line endings", async () => {

@@ -46,7 +46,7 @@ it("says what it left out", () => {
 });
 
 describe("the tests of privacy and stored work", () => {
-  const privacy = ["site/secrets", "site/private-parts", "host/group-gate", "property/ways-out", "last-check/refuse"];
+  const privacy = ["site/secrets", "site/private-parts", "host/group-gate", "property/ways-out", "publishing/gate"];
   const storedWork = ["host/note-moves", "host/paper-progress", "notes/editor"];
   const safeguards = ["site/safeguard", "host/safeguard"];
   const among = (paths: readonly string[]): readonly string[] =>

@@ -44,7 +44,9 @@ it("shades moved text in its place, and leaves it out of the public version", ()
   const whole = session("One.\n\nSECRET\n\nTwo.", "presenter: SECRET\n");
   const { season, own } = read({ "1.md": shown, "members-only/1.md": movedTextBetween(whole, shown) });
   expect([own.presenter, own.doubts]).toEqual(["SECRET", undefined]);
-  expect(renderPage(season, own, [], registry)).toMatch(/One\.<\/p>\s*<p[^>]*data-private[^>]*>SECRET<\/p>\s*<p(?![^>]*data-private)[^>]*>Two/);
+  expect(renderPage(season, own, [], registry)).toMatch(
+    /One\.<\/p>\s*<p[^>]*data-private[^>]*>SECRET<\/p>\s*<p(?![^>]*data-private)[^>]*>Two/,
+  );
   expect(JSON.stringify(publicSeason(season))).not.toContain("SECRET");
   expect(publicSession(own).body).toBe("One.\n\nTwo.\n");
 });
@@ -59,8 +61,16 @@ it.each([
   ["its text", { "1.md": session("PROSE\n\nSECRET #private") }, "1.md:12"],
   ["a field", { "1.md": session("PROSE", "presenter: SECRET #private\n") }, "1.md:6"],
   ["the line above a field", { "1.md": session("PROSE", "short: x\n#private\npresenter: SECRET\n") }, "1.md:7"],
-  ["a question", { "1.md": session("PROSE"), "questions/s1.members.a.md": "::: point s1.members.a\nSECRET? <!-- x -->\n:::\n" }, "questions/s1.members.a.md:2"],
-  ["its minutes", { "1.md": session("PROSE"), "members-only/minutes/1.md": "## Minutes\n\nSECRET #private\n" }, "members-only/minutes/1.md:3"],
+  [
+    "a question",
+    { "1.md": session("PROSE"), "questions/s1.members.a.md": "::: point s1.members.a\nSECRET? <!-- x -->\n:::\n" },
+    "questions/s1.members.a.md:2",
+  ],
+  [
+    "its minutes",
+    { "1.md": session("PROSE"), "members-only/minutes/1.md": "## Minutes\n\nSECRET #private\n" },
+    "members-only/minutes/1.md:3",
+  ],
 ])("a mark in %s leaves a session only its facts", (_, files, place) => {
   const { own } = read(files);
   expect(own.doubts?.map(({ file, line }) => `${file}:${line + 1}`)).toEqual([place]);
@@ -70,5 +80,8 @@ it.each([
 
 it("doubts a call unless the season publishes its calls", () => {
   const files = { "1.md": session("Join at https://zoom.us/j/5551234567") };
-  expect([read(files), read(files, "publish: [call-links]\n")].map(({ own }) => own.doubts?.length)).toEqual([1, undefined]);
+  expect([read(files), read(files, "publish: [call-links]\n")].map(({ own }) => own.doubts?.length)).toEqual([
+    1,
+    undefined,
+  ]);
 });

@@ -64,7 +64,7 @@ function endOfMark(lines: readonly string[], line: number): number | undefined {
 
 /** A mark with no text of its own, or a sentence that introduces something, is about what follows. */
 const pointsBelow = (text: string): boolean =>
-  /^\W*(?:<!--|%%)(?!\s*\/).*(?:private|confidential|publish|secret|internal|share|hidden|hide)|\b(?:next|below|following)\b.*(?:-->|%%)\s*$|:[*_]*\s*(?:#private)?\s*$|^\W*#?(?:private|confidential)\W*$/i.test(
+  /^\W*(?:<!--|%%)(?!\s*\/).*(?:private|confidential|publish|internal|hide)|\b(?:next|below|following)\b.*(?:-->|%%)\s*$|:[*_]*\s*(?:#private)?\s*$|^\W*#?(?:private|confidential)\W*$/i.test(
     text,
   ) && !rangeEnd.test(text);
 

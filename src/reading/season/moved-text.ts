@@ -75,17 +75,23 @@ function lineFor({ below, above, gap = 0 }: Place, lines: readonly string[]): nu
   return Math.min(previous + 1 + gap, next < 0 ? lines.length : next);
 }
 
+const topLevelKeys = (lines: readonly string[]): ReadonlySet<string> =>
+  new Set(lines.flatMap((line) => /^\w+(?=:)/.exec(line) ?? []));
+
 /**
- * Returns a text with its moved passages back in place. Those that have lost their place go at the end, as do all the
- * fields if `placesFields` is false.
+ * Returns a text with its moved passages back in place. Those that have lost their place go at the end, as do the
+ * fields that the file has again, or all of them if `placesFields` is false.
  */
 export function withMovedText(text: string, moved: string, placesFields = true): string {
   const passages = parsePassages(moved);
   if (passages.length === 0) return text;
   const lines = withLineFeeds(text).split("\n");
+  const fields = topLevelKeys(findFrontMatter(text)?.yaml.split("\n") ?? []);
+  const isRewritten = ({ lines: own, replaces = [] }: Passage): boolean =>
+    !topLevelKeys(own).difference(topLevelKeys(replaces)).isDisjointFrom(fields);
   const placed = passages.map((passage) => ({
     ...passage,
-    at: passage.isField && !placesFields ? undefined : lineFor(passage, lines),
+    at: passage.isField && (!placesFields || isRewritten(passage)) ? undefined : lineFor(passage, lines),
   }));
   const result = lines.map((line): readonly string[] => [line]).concat([[]]);
   for (const { at, replaces = [], lines: own } of placed.toReversed()) {
@@ -94,7 +100,7 @@ export function withMovedText(text: string, moved: string, placesFields = true):
     result[at] = [...own, ...(result[at] ?? [])];
   }
   const lost = placed.flatMap(({ at, isField, lines: own }) =>
-    at !== undefined ? [] : (isField ? own.map((line) => `    ${line}`) : own).join("\n"),
+    at !== undefined || !own.some(hasText) ? [] : (isField ? own.map((line) => `    ${line}`) : own).join("\n"),
   );
   const whole = result.flat().join("\n");
   return lost.length === 0 ? whole : `${endingInBlankLine(whole)}## Private text\n\n${lost.join("\n\n")}\n`;
@@ -105,7 +111,6 @@ export function movedTextBetween(whole: string, shown: string): string {
   const [all = [], kept = []] = [whole, shown].map((text) => withLineFeeds(text).split("\n"));
   const { bodyLine = 0 } = findFrontMatter(whole) ?? {};
   return diffIndices(all, kept)
-    .filter(({ buffer1Content }) => buffer1Content.length > 0)
     .map(({ buffer1: [line], buffer1Content: lines, buffer2: [at, count], buffer2Content: replaces }) => {
       const previous = kept.findLastIndex((each, index) => index < at && hasText(each));
       const next = kept.findIndex((each, index) => index >= at + count && hasText(each));

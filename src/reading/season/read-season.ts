@@ -117,7 +117,7 @@ export function readSeason(
       ),
     );
   const inPlace = [...files, ...files.flatMap(minutesOf)].some(hasMovedText) ? restored(true) : stored;
-  // A field may no longer fit, as when the planner has written it again.
+  // A field may no longer fit, as when the list that held it has been rewritten.
   const whole = errorCount(inPlace) > errorCount(stored) ? restored(false) : inPlace;
 
   // A file is withheld whole while another version of it is more private.

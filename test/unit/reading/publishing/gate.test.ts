@@ -41,13 +41,14 @@ it.each([
   ["### Minutes (8 October)", "minutes 1"],
   ["## 8 October minutes", "minutes 1"],
   ["**Minutes:** Ann said that it failed.", "minutes 1"],
+  ["<!-- point: s1.a.1 answered -->", "minutes 1"],
   ["## Meeting notes", "minutes 1"],
   ["Write to ann@corp.example.¶Or ring +44 20 7946 0958.", "contact 1, contact 2"],
 ])("notices %j", (text, expected) => expect(doubts(text)).toBe(expected));
 
 it.each([
   "The relation (-->) grows into a stronger one (**-->**).",
-  "<!-- key -->¶<!-- formerly: Old title -->¶<!-- point: s1.a.1 answered -->",
+  "<!-- key -->¶<!-- formerly: Old title -->¶<!-- reading: tides -->",
   "```html¶<!-- a comment in a listing -->¶```",
   "Write `<!-- … -->` or `%%` for a comment, and `#private` for a tag.",
   "```js¶this.#privateKey = key;¶```",

@@ -8,7 +8,7 @@ import { readSeason } from "../../../../src/reading/season/read-season";
 
 const registry = { lab: () => undefined, ids: [] };
 const session = (body: string, fields = ""): string =>
-  `---\nid: s1\nnumber: 1\ntitle: Boats\nmeeting: 2020-03-01\n${fields}groups: [{ id: q, title: Q }]\nreadings:\n  - { id: tides, role: primary, title: Tides }\n---\n${body}\n`;
+  `---\nid: s1\nnumber: 1\ntitle: Boats\nmeeting: 2020-03-01\n${fields}groups: [{ id: q, title: Q }]\nreadings:\n  - { id: tides, role: primary, kind: paper, authors: [], title: Tides }\n---\n${body}\n`;
 
 function read(files: Readonly<Record<string, string>>, settings = "") {
   const found = Object.entries(files).map(([fileName, source]) => ({ fileName, source }));
@@ -16,10 +16,10 @@ function read(files: Readonly<Record<string, string>>, settings = "") {
   return { season, own: season.sessions[0]!, problems: sessions[0]!.problems };
 }
 
-it("rebuilds any text from what remains of it and what has moved", () => {
+it("rebuilds any text from what remains of it and what has moved", async () => {
   const line = fc.constantFrom("", "", "one", "two", ":::", "- item", "a --> b", "## Title", "  indented");
   const fate = fc.constantFrom("stays", "stays", "moves", "shortened");
-  fc.assert(
+  await fc.assert(
     fc.property(fc.array(fc.tuple(line, fate), { minLength: 1, maxLength: 25 }), (rows) => {
       const whole = `${rows.map(([text, own]) => (own === "shortened" ? `${text} x %% aside %%` : text)).join("\n")}\n`;
       const shown = `${rows.flatMap(([text, own]) => (own === "moves" ? [] : own === "shortened" ? `${text} x` : text)).join("\n")}\n`;

@@ -1,11 +1,18 @@
 // `site --move-private` and `site --undo-move`: take a season's private text out of its files, or put it back.
+import type { Audience } from "../reading/model/session";
 import { UsageError } from "./arguments";
 import type { OptionValues } from "./options";
 
-export async function moveCommand(options: OptionValues, folders: readonly string[]): Promise<number> {
+export async function moveCommand(
+  options: OptionValues,
+  folders: readonly string[],
+  audience: Audience | undefined,
+): Promise<number> {
   if (folders.length === 0) throw new UsageError("Name the season's folder, such as sessions/spring-2027.");
   if (options["dry-run"]) throw new UsageError("A move has no dry run. To put the text back, use --undo-move.");
-  const { movePrivateText, undoMove } = await import("../site/publishing");
+  const { movePrivateText, recordAudience, undoMove } = await import("../site/publishing");
+  // The audience decides whether the minutes move.
+  if (audience) await recordAudience(folders, audience);
   for (const folder of folders) {
     if (options["undo-move"]) {
       undoMove(folder);

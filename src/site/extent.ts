@@ -11,7 +11,7 @@ const hasText = (line = ""): boolean => line.trim() !== "";
 const depthOf = (line: string): number => line.search(/\S|$/) + (/^\s*-\s/.test(line) ? 0.5 : 0);
 
 /** Returns a line with the lines that are indented below it, however slightly. */
-function withNested(lines: readonly string[], start: number, limit: number): Extent {
+export function withNested(lines: readonly string[], start: number, limit: number): Extent {
   const isOutside = (line: string, at: number): boolean =>
     at >= limit || (at > start && hasText(line) && depthOf(line) <= depthOf(lines[start] ?? ""));
   const end = lines.findIndex(isOutside);

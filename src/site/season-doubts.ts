@@ -16,7 +16,7 @@ import { callTest } from "../reading/publishing/calls";
 import { doubtReasons, type GateRules, publicComment, taggedLinesIn } from "../reading/publishing/gate";
 import { saysMinutes, saysPrivate } from "../reading/publishing/labels";
 import { withoutCopiedLabels } from "../reading/publishing/note-link-labels";
-import { hasPrivateTag, withoutPrivateTags } from "../reading/publishing/privacy";
+import { hasPrivateTag, privatePoints, withoutPrivateTags } from "../reading/publishing/privacy";
 import { isPrivateFile } from "../reading/publishing/private-files";
 import { hasBegun } from "../reading/minutes/public-minutes";
 import { remarksFileOf } from "../reading/remarks/attach-remarks";
@@ -67,12 +67,17 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
   const hasCall = mayPublish(season, "call-links")
     ? () => false
     : callTest(stored.callLocations, textsIn([...all, ...ignored]), season.ask);
+  // A session with a doubt has no public points yet.
+  const hiddenPoints = season.sessions.flatMap((session) => (session.doubts ? [] : privatePoints(session)));
   const rules: GateRules = {
     hasCall,
     contacts: season.audience === "internal" ? undefined : [season.ask ?? ""],
     withholdsMinutes: !mayPublish(season, "minutes"),
     checksImportedLines: true,
-    taggedLines: taggedLinesIn(textsIn([...all, ...ignored])),
+    taggedLines: taggedLinesIn([
+      ...textsIn([...all, ...ignored]),
+      ...hiddenPoints.map(({ text }) => `${text} #private`),
+    ]),
   };
   const shownHeadings = new Set(headingsIn(textsIn(all.filter((file) => !privateFiles.includes(file)))));
   const hiddenHeadings = headingsIn(
@@ -130,7 +135,9 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
       ...questionFilesOf(session, files),
       ...session.readings.flatMap((reading) => remarksFileOf(reading, files) ?? []),
     ];
-    const withdrawn = withholdsMinutes ? [] : withdrawnQuestions(session, notes).map(({ id }) => `<!-- point: ${id} `);
+    const withdrawn = withholdsMinutes
+      ? []
+      : [...withdrawnQuestions(session, notes), ...hiddenPoints].map(({ id }) => `<!-- point: ${id} `);
     const withdrawals = own.flatMap((file) =>
       withLineFeeds(file.source)
         .split("\n")
@@ -139,7 +146,7 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
           const doubt = lineDoubt(
             { ...file, folder },
             line,
-            "These are the minutes of a question that is no longer shared.",
+            "These are the minutes of a question that is private or no longer shared.",
             "minutes",
           );
           return { ...doubt, answers: () => ({ private: doubt.answers().private }) };

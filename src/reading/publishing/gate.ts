@@ -31,9 +31,8 @@ const publicMark = /\s*<!-- *public *-->|\s# public\s*$/g;
 
 export const withoutPublicMarks = (text: string): string => text.replace(/ ?<!-- *public *-->/g, "");
 
-/** Word processors escape a comment's marks or turn its hyphens into a dash. Some authors abuse a link's definition. */
-const commentMark =
-  /<\\?!\\?(?:-\\?-|\s?[–—])|(?<!\\)%%|\\%\\%|^\s*\[(?:\/\/|comment)\]:|^\s*\[[^\]]*\]:\s*(?:#|<>)\s+["'(]/;
+/** Some authors hide an aside in a link's definition. */
+const commentMark = /(?<!\\)(?:<!--|%%)|^\s*\[(?:\/\/|comment)\]:|^\s*\[[^\]]*\]:\s*(?:#|<>)\s+["'(]/;
 
 /** In a sentence, a tag in backticks is only mentioned. In code, these are an identifier or a comment on a key. */
 const mentionInProse = /(?<![\w`])`#private(?:\/\w+)?`(?=.*[\p{L}\p{N}])/giu;

@@ -5,7 +5,7 @@ import { isMinutesTitle } from "./minutes-title";
 
 /** The title of a section, a folded part, a callout or a file, a line in bold, or a label of a few words. */
 const titlePattern =
-  /^[\s>]*(?:#+ |:{3,}\s*(?!\s|point\b)\w+|\[!\w+\][+-]?|!!!(?: note)?|.*<summary>)([^<]*)|^title:(.*)|^[\s>]*(?:\*\*|__)([^*_]+)(?:\*\*|__):?\s*$|^[\s>*_([-]*((?:[\w'’-]+ ){0,4}[\w-]+)[*_]*:(?!\/)|^\s*(\w+(?: \w+)?)\s*$/;
+  /^[\s>]*(?:#+ |:{3,}\s*(?!\s|point\b)\w+|\[!\w+\][+-]?|!!!(?: note)?|.*<(?:summary|h\d)\b[^>]*>(?:<\w+>)*)([^<]*)|^title:(.*)|^[\s>]*(?:\*\*|__)([^*_]+)(?:\*\*|__):?\s*$|^[\s>*_([-]*((?:[\w'’-]+ ){0,4}[\w-]+)[*_]*:(?!\/)|^\s*(\w+(?: \w+)?)\s*$/;
 
 const titleOf = (line: string): string => titlePattern.exec(line)?.slice(1).join("").trim() ?? "";
 
@@ -30,6 +30,8 @@ const otherMarks = [
   /^\W*(?:status|visibility|access|privacy|tags?)\W(?:.*,)?\W*(?:private|confidential|draft)\W*(?:,|$)|^\W*draft\W+(?:true|yes)\b|\b(?:publish|share)::\s*(?:false|no)\b/i,
   // With a subject, this describes a paper's authors.
   /(?<!\b(?:they|authors|we) )\b(?:do not|don['’]t) publish\b|\bnot for (?:publication|the (?:web)?site)\b/i,
+  // Word processors escape a comment's marks, or turn its hyphens into a dash.
+  /\\<\\?!\\?-\\?-|<\\!--|\\%\\%|<!\s?[–—]/,
   /<\w[^<>]*(?:display:\s*none|\shidden[\s>])/i,
 ];
 

@@ -149,10 +149,14 @@ export const textsAfterMove = (
     [fileName, text.includes("\r\n") ? shown.replace(/\r?\n/g, "\r\n") : shown],
   ]);
 
+/** A session must still list its readings when the last one has moved. */
+export const withEmptyReadings = (text: string): string =>
+  text.replace(/^readings:[ \t]*\n(?=---\n|\w+:)/m, "readings: []\n");
+
 /** Removes whole lines, and the blank line that would otherwise be doubled. */
 export function withoutLines(text: string, { start, end }: { readonly start: number; readonly end: number }): string {
   const lines = text.split("\n");
   const isDoubled = end < lines.length - 1 && [lines[start - 1], lines[end]].every((line) => line === "");
-  const rest = lines.toSpliced(start, end - start + Number(isDoubled)).join("\n");
+  const rest = withEmptyReadings(lines.toSpliced(start, end - start + Number(isDoubled)).join("\n"));
   return rest === "" || rest.endsWith("\n") || !text.endsWith("\n") ? rest : `${rest}\n`;
 }

@@ -186,7 +186,7 @@ async function moveFromMarkdown(move: Move, stored: SeasonFolder, now: number): 
     const session = season.sessions.find((each) => each.fileName === fileName);
     const withholdsMinutes = session ? !publishesMinutesOf(season, session, now) : !mayPublish(season, "minutes");
     if (!withholdsMinutes || minutesFiles.includes(file)) move.reduce(fileName, shown);
-    else move.reduce(fileName, withoutOldMinutes(session ? moveMinutes(move, fileName, shown) : shown, names));
+    else move.reduce(fileName, withoutOldMinutes(session ? moveMinutes(move, fileName, shown) : shown, own));
   }
 }
 

@@ -1,17 +1,20 @@
 // Applies the filter of 0.13 to one file, and so finds what that release would have published of it.
+import { lettersAndDigits } from "../../base/text";
 import { withLineFeeds } from "../../reading/lossless";
 import { findFrontMatter } from "../../reading/markdown/front-matter";
 import { findNamedFile } from "../../reading/model/file-names";
 import { blankSpans, lineOffsets } from "../../reading/markdown/spans";
 import { findDoubts, publicComment } from "../../reading/publishing/gate";
+import { withEmptyReadings } from "../../reading/season/moved-text";
 import { isRemarksFile } from "../../reading/session/remarks-file";
 import type { SessionFile } from "../../reading/session/session-file";
 import { diffIndices } from "node-diff3";
-import { extentOf } from "../extent";
+import { extentOf, withNested } from "../extent";
 import type { CallTest } from "./calls";
 import { callTag } from "./private-blocks";
 import { privateFieldLines, privateReadingIds, withoutPrivateParts } from "./private-fields";
 import { isPrivateFile, withoutTaggedSeasonText } from "./private-files";
+import { hasRangeMark } from "./private-ranges";
 import { type HiddenStepTest, publicRemarksText } from "./private-remarks";
 import { withheldSpans } from "./private-text";
 import type { SeasonSecrets } from "./season-secrets";
@@ -30,13 +33,14 @@ export interface OldRules extends SeasonSecrets {
 const answerMark = "\uE000";
 const anchorMark = "\uE001";
 
-/** Hides the answers to doubts, and the headings in links within the season, which the filter would remove. */
-const protect = (text: string, names: readonly string[]): string =>
+/** Hides the answers to doubts, and the public headings in links within the season, which the filter would remove. */
+const protect = (text: string, { names, headings }: OldRules): string =>
   text
     .replace(/<!-- *public *-->/g, answerMark)
-    .replace(/(?<=\[\[)([^[\]#|\n]*)#(?!\^|private)/g, (link, file: string) =>
-      file === "" || findNamedFile(/\.md$/i.test(file) ? file : `${file}.md`, names) ? file + anchorMark : link,
-    );
+    .replace(/(?<=\[\[)([^[\]#|\n]*)#(?!\^|private)(?=([^[\]|\n]*))/g, (link, file: string, heading: string) => {
+      const isInSeason = file === "" || findNamedFile(/\.md$/i.test(file) ? file : `${file}.md`, names) !== undefined;
+      return isInSeason && !headings.includes(lettersAndDigits(heading)) ? file + anchorMark : link;
+    });
 
 const unprotect = (text: string): string =>
   text.replaceAll(answerMark, publicComment).replaceAll(anchorMark, "#").replaceAll(` ${callTag}`, "");
@@ -62,6 +66,8 @@ function shownPart({ fileName, source }: SessionFile, { isOmitted }: OldRules): 
     .join("\n");
 }
 
+const wordedMark = /(?:<!--|%%).*(?:private|confidential|publish|internal|\b(?:next|below|following)\b)/i;
+
 /**
  * The filter removed some marks without the text that they were about, such as a comment that contains an arrow, or
  * "<!-- BEGIN PRIVATE NOTES -->". With its mark gone, nothing would stop that text, so it goes too.
@@ -71,17 +77,18 @@ function withoutOverlookedText(source: string, filtered: string): string {
   const { bodyLine = 0 } = findFrontMatter(source) ?? {};
   const kept = filtered.split("\n");
   const hunks = diffIndices(lines, kept);
-  const isOneComment = (line: string): boolean =>
-    /^(?:(?!-->|%%|<!--).)*(?:(?:<!--(?:(?!-->|<!--).)*-->|%%(?:(?!%%).)*%%)(?:(?!-->|%%|<!--).)*)+$/.test(line);
   const overlooked = findDoubts(source).flatMap(({ line, kind }) => {
-    if (line < bodyLine || (kind !== "tag" && kind !== "comment")) return [];
+    const text = lines[line] ?? "";
+    if (line < bodyLine) return [];
+    if (kind === "tag") return /^\s*(?:[-*+]|\d+[.)]) /.test(text) ? withNested(lines, line, lines.length) : [];
+    if (kind !== "comment" || hasRangeMark(text)) return [];
     const extent = extentOf(source, line);
-    const text = lines.slice(extent.start, extent.end).join(" ");
-    const isExact =
-      kind === "comment" &&
-      isOneComment(text) &&
-      !/private|confidential|publish|secret|internal|\b(?:next|below|following)\b/i.test(text);
-    return isExact ? [] : extent;
+    const outside = lines
+      .slice(extent.start, extent.end)
+      .join("\n")
+      .replace(/<!--[^]*?-->/g, "");
+    const endsEarly = text.includes("<!--") && outside.includes("-->");
+    return endsEarly || wordedMark.test(text) || !/<!--|%/.test(text) ? extent : [];
   });
   const isOverlooked = (line: number): boolean => overlooked.some(({ start, end }) => start <= line && line < end);
   const result: string[] = [];
@@ -112,7 +119,7 @@ function withoutOverlookedText(source: string, filtered: string): string {
 /** The result has line feeds. It is empty for a file that was private as a whole. */
 export function oldPublicText({ fileName, source: written }: SessionFile, rules: OldRules): string {
   const original = withLineFeeds(written);
-  const source = protect(fileName === "season.md" ? withoutTaggedSeasonText(original) : original, rules.names);
+  const source = protect(fileName === "season.md" ? withoutTaggedSeasonText(original) : original, rules);
   if (isPrivateFile(source)) return "";
   const tagged = tagCalls(source, shownPart({ fileName, source }, rules), rules.hasCall);
   // A call in a title is left to its author.
@@ -121,9 +128,9 @@ export function oldPublicText({ fileName, source: written }: SessionFile, rules:
   const filtered = isRemarksFile({ fileName })
     ? publicRemarksText(text, rules.isHiddenStep, { points, headings })
     : withoutPrivateParts(text, { points, headings });
-  return withoutOverlookedText(original, unprotect(filtered));
+  return withEmptyReadings(withoutOverlookedText(original, unprotect(filtered)));
 }
 
 /** Removes every section, callout and folded part that has a title such as “Minutes (8 October)”. */
-export const withoutOldMinutes = (text: string, names: readonly string[]): string =>
-  unprotect(withoutPrivateParts(protect(text, names), { minutes: true }));
+export const withoutOldMinutes = (text: string, rules: OldRules): string =>
+  unprotect(withoutPrivateParts(protect(text, rules), { minutes: true }));

@@ -36,7 +36,8 @@ export function sharedRemarks(commentary: string): SharedRemarks {
     // The first line is a cue or the brief's own heading. A mark on the last may be meant for the heading below it.
     const isConfined =
       !opensRange(lines.slice(start, end).join("\n")) && !tagsHeading(lines.slice(start + 1, end + 1).join("\n"));
-    return isConfined && doubts.some(({ line }) => start <= line && line < end);
+    const tagsFile = end === lines.length && /\n(?:tags?:.*|(?:#\S+[ \t,]*){2,})\s*$/i.test(lines.join("\n"));
+    return isConfined && !tagsFile && doubts.some(({ line }) => start <= line && line < end);
   });
   const isOmitted = (line: number): boolean => omitted.some(({ start, end }) => start <= line && line < end);
   const stop = doubts.find(({ line }) => !isOmitted(line));

@@ -5,16 +5,12 @@ import { parse, sessionText } from "../reading/session/session-text";
 
 export const secret = "SECRET";
 
-const body = `
-## Harbour
-
-Oars row the boats across the bay.
-
-## ${secret} outage #private
-
-The ${secret} fault lasted nine hours.
-`;
-const { session } = parse(sessionText({}, body));
+const shown = "\n## Harbour\n\nOars row the boats across the bay.\n";
+const moved = `\n## ${secret} outage\n\nThe ${secret} fault lasted nine hours.\n`;
+const session = {
+  ...parse(sessionText({}, shown + moved)).session,
+  publicVersion: parse(sessionText({}, shown)).session,
+};
 
 export const harbourEntry = {
   uri: "file:///club/sessions/spring/9-test.md",
@@ -34,7 +30,7 @@ export const targets = {
   "the session": { session: "" },
   "public words": on("Oars row", "harbour", " the boats"),
   "words before private text": on("across the bay.", "harbour", `\n${secret} outage`),
-  "private words": on(`The ${secret} fault`, "secret-outage-private"),
+  "private words": on(`The ${secret} fault`, "secret-outage"),
 } as const satisfies Record<string, NoteTarget>;
 
 export type TargetName = keyof typeof targets;

@@ -19,10 +19,10 @@ const body = `
 
 Oars row the boats.
 
-- Ours #private
+- Ours
   - SECRET sank the boats twice
 
-## SECRET outage #private
+## SECRET outage
 
 It lasted nine hours. Oars broke.
 
@@ -31,7 +31,12 @@ It lasted nine hours. Oars broke.
 Oars again.
 `;
 const settings = sharingAs("ada");
-const files = { [sessionFile]: clubFiles[sessionFile] + body };
+const shown = `${clubFiles[sessionFile]}\n## Harbour\n\nOars row the boats.\n`;
+const withMoved = (text: string) => ({
+  [sessionFile]: shown,
+  [sessionFile.replace(/[^/]+$/, "members-only/$&")]: movedTextBetween(clubFiles[sessionFile] + text, shown),
+});
+const files = withMoved(body);
 const personal = "spring (club)/1-boats.md";
 const shared = "notes/spring/1-boats.ada.md";
 const on = (exact: string, section = "harbour", prefix = "", suffix = ""): NoteTarget => ({
@@ -48,8 +53,8 @@ const stored = {
 describe.each([
   ["a private item's child", on("SECRET sank")],
   ["a word of that child that is also public", on("boats", "harbour", "SECRET sank the ", " twice\n")],
-  ["a private section", on("It lasted nine hours.", "secret-outage-private")],
-  ["a word of that section that is also public", on("Oars", "secret-outage-private")],
+  ["a private section", on("It lasted nine hours.", "secret-outage")],
+  ["a word of that section that is also public", on("Oars", "secret-outage")],
   ["such a word in its subsection", on("Oars", "secret-cause")],
 ])("a note on %s is personal", (_, target) => {
   it.each(["written", "imported", "reattached"])("when it is %s, and the next one is shared", async (route) => {
@@ -89,15 +94,18 @@ it("a shared note on text that has become private can be moved from its card", a
 });
 
 it("a note on text that has moved to the members-only folder stays on it, and out of exports", async () => {
-  const shown = `${clubFiles[sessionFile]}\nOars row the boats.\n`;
-  const moved = movedTextBetween(`${shown}\nSECRET sank the boats twice.\n`, shown);
-  const withMoved = { [sessionFile]: shown, [sessionFile.replace(/[^/]+$/, "members-only/$&")]: moved, ...stored };
-  const { services } = await openClub({ files: withMoved, settings });
+  const { services } = await openClub({ files: { ...files, ...stored }, settings });
   const { call, entry } = await openBoats(services);
   const { notes } = await call("ready", {});
   expect(entry.session.body).toContain(notes[0]?.target.quote?.exact);
   expect(notes.map(({ coveredBy }) => coveredBy)).toEqual(["passage", undefined]);
   expect(selectNotes(notes, knownTextOf(entry)).paper.notes.map(({ body }) => body)).toEqual(["PLAIN"]);
+});
+
+it("a note on a session's own text stays personal until that session's private text has moved", async () => {
+  const { services, filesWith } = await openClub({ files: { [sessionFile]: `${shown}\nOurs #private\n` }, settings });
+  await (await openBoats(services)).change({ kind: "add", note: plain });
+  expect([filesWith("PLAIN", "/club"), filesWith("PLAIN", home)]).toEqual([[], [personal]]);
 });
 
 it("a located file with such a note is not moved into the group's folder", async () => {
@@ -133,15 +141,15 @@ it("a note from another session is not exported if its passage has left that ses
 });
 
 it("the brief keeps the notes on a reworded passage and a deleted question, but does not export them", async () => {
-  const question = "\n## Discussion #private\n\n::: point s1.x.1\nSECRET?\n:::\n";
-  const first = await openClub({ files: { [sessionFile]: files[sessionFile] + question } });
+  const question = "\n## Discussion\n\n::: point s1.x.1\nSECRET?\n:::\n";
+  const first = await openClub({ files: withMoved(body + question) });
   const { change } = await openBoats(first.services);
   await change({ kind: "add", note: { ...noteSaying("REWORDED"), target: on("SECRET sank") } });
   await change({ kind: "add", note: plain });
   await change({ kind: "add", note: { ...noteSaying("DELETED", "n-3"), target: { session: "", point: "s1.x.1" } } });
   const saved = Object.entries(first.disk.textsUnder(home)).map(([name, text]) => [`${home}/${name}`, text]);
-  const reworded = files[sessionFile].replace("SECRET sank", "A storm hit");
-  const { services } = await openClub({ files: { ...Object.fromEntries(saved), [sessionFile]: reworded } });
+  const reworded = withMoved(body.replace("SECRET sank", "A storm hit"));
+  const { services } = await openClub({ files: { ...Object.fromEntries(saved), ...reworded } });
   const { call, entry } = await openBoats(services);
   const items = composeBrief(composePage(outlineOf(entry.session), {}), (await call("ready", {})).notes, {}).notes;
   expect(items.map(({ text }) => text).toSorted()).toEqual(["DELETED", "PLAIN", "REWORDED"]);

@@ -181,7 +181,7 @@ describe("a shared note", () => {
       "notes",
       [
         "3 notes, marked as private or on text that is private or has changed",
-        "Of those, 2 notes on session 1 (bo), held back by a private mark elsewhere in the file",
+        "Of those, 1 note on session 1 (bo), held back by a private mark elsewhere in the file",
       ],
     ],
     ["", ["3 notes"]],

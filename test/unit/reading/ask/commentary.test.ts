@@ -205,6 +205,7 @@ describe("a shared commentary", () => {
   it.each([
     ["an open comment", "cannot add to it.", "cannot add to it. %%"],
     ["a range", "cannot add to it.", "cannot add to it.\n\n<!-- BEGIN PRIVATE -->"],
+    ["a list of tags at its end", /$/, "\n#papers #private\n"],
     ["a tagged heading", /^## §.*/m, "$& #private"],
   ])("stops at %s, and names its line", (_, words, marked) => {
     const file = fileOf(ferryReply).replace(words, marked);

@@ -14,7 +14,10 @@ import { answerNoteBody } from "../../../../src/reading/path/answer-notes";
 import { privacyOf } from "../../../../src/reading/publishing/privacy";
 import { parse, sessionText } from "../session/session-text";
 
-const { session } = parse(sessionText({}, "Leases expire.\n\n- Our cluster lost its ledger. #private\n"));
+const session = {
+  ...parse(sessionText({}, "Leases expire.\n\n- Our cluster lost its ledger.\n")).session,
+  publicVersion: parse(sessionText({}, "Leases expire.\n")).session,
+};
 /** "|" stands for a blank line, and "@1" for the first line of a note. */
 const file = (text: string): string =>
   `${text.replaceAll("|", "\n\n").replaceAll(/@(\d)/g, "**Note** ^n-aaaaaaaaa$1")}\n`;
@@ -30,7 +33,7 @@ it.each([
   ["@1|a|## x #private|@2|b", ["other mark", "other mark"]],
   ["@1|a|#private/start|@2|b", ["tag", "other mark"]],
   ["@1|a|%%|@2|b", ["comment", "other mark"]],
-  ["%% a %%|#private|@1|a", ["file"]],
+  ["%% a %%|#private|@1|a", ["other mark"]],
   ["# x #private|# y|@1|a", ["file"]],
   ["---\ntags: [private]\n---|@1|a", ["file"]],
   ["**Note** %% x %% ^n-1|a|@2|b", ["comment", undefined]],
@@ -103,13 +106,13 @@ it.each([
 );
 
 it.each([
-  ['"Would we *ever* use it? #private"', "tag"],
-  ["Would we *ever* use it? #private", "passage"],
-  ["Would we *ever* use it?\n    tags: [private]", "passage"],
-  ["Would we *ever* use it?", undefined],
-])("an answer that repeats the question %j is private because of %s", (ask, cause) => {
+  ['"Would we *ever* use it? #private"', false, "tag"],
+  ["Would we *ever* use it?", true, "passage"],
+  ["Would we *ever* use it?", false, undefined],
+])("an answer that repeats the question %j (moved: %s) is private because of %s", (ask, isMoved, cause) => {
   const source = `---\nid: s1\ntitle: T\ncheck:\n  - ask: ${ask}\n    answer: Never.\n---\n`;
-  const { session: asking } = parse(source);
+  const publicVersion = parse("---\nid: s1\ntitle: T\n---\n").session;
+  const asking = { ...parse(source).session, ...(isMoved && { publicVersion }) };
   const body = answerNoteBody(asking.check?.[0]?.ask ?? "", "Perhaps.");
   const note = { id: "n-aaaaaaaaa1", kind: "note", done: false, answers: "check:1", body } as const;
   const result = addNote({ markdown: "", anchors: "" }, asking, {

@@ -3,7 +3,7 @@
 import { withLineFeeds } from "../lossless";
 import { findFrontMatter } from "../markdown/front-matter";
 import type { Note } from "../model/note";
-import { findComments } from "../publishing/comments";
+import { findComments, withoutComments } from "../publishing/comments";
 import { hasCommentMark, hasPrivateTag, withoutPrivateTags } from "../publishing/privacy";
 import { isPrivateFile } from "../publishing/private-files";
 import { opensRange, tagsHeading } from "../publishing/wide-marks";
@@ -29,11 +29,24 @@ function reachesBeyond(note: NoteBlock, next: Part | undefined): boolean {
   return isNested || runsIntoText || tagsHeading(text) || opensRange(unindented);
 }
 
-/** Our heading above the notes ends the summary's sections, except one that a second title starts. */
+const isTagLine = (line: string): boolean =>
+  hasPrivateTag(line) && !/[\p{L}\p{N}]/u.test(withoutPrivateTags(line).replaceAll(/[#^]\S+|^\W*tags?:/gi, ""));
+
+const isTaggedProperty = (line: string): boolean =>
+  hasPrivateTag(line) && /^\W*(?:tags?|status|visibility|access|privacy)\W*:/i.test(line);
+
+/**
+ * Our heading above the notes ends the summary's sections, except one that a second title starts. Tags that precede
+ * the summary's first words, or are written as a property, may be the file's.
+ */
 function leavesSummary(summary: string): boolean {
-  const text = summary.slice(frontMatterIn(summary).length);
-  const hasSecondTitle = /^ {0,3}(?:#\s|=+\s*$)/m.test(text.replace(/^\s*# /, ""));
-  return opensRange(summary) || (hasSecondTitle && hasPrivateTag(text));
+  const text = summary.slice(frontMatterIn(summary).length).replace(/^\s*# .*/, "");
+  const lines = withoutComments(text).split("\n");
+  const first = lines.find((line) => hasPrivateTag(line) || /^[\s*_>-]*[\p{L}\p{N}]/u.test(line)) ?? "";
+  const hasSecondTitle = /^ {0,3}(?:#\s|=+\s*$)/m.test(text);
+  return (
+    opensRange(summary) || isTagLine(first) || lines.some(isTaggedProperty) || (hasSecondTitle && hasPrivateTag(text))
+  );
 }
 
 /** A comment that contains an arrow may have been meant to end at a later one. */
@@ -92,9 +105,6 @@ export function coversIn(file: NotesFile, markdown: string): Covers {
     summary: continuesPrivateNote && cover !== "file" ? "note above" : cover,
   };
 }
-
-const isTagLine = (line: string): boolean =>
-  hasPrivateTag(line) && !/[\p{L}\p{N}]/u.test(withoutPrivateTags(line).replaceAll(/[#^]\S+|^\W*tags?:/gi, ""));
 
 /**
  * Returns the ids of the notes whose tag Git may have dropped. Git writes the lines that end both sides of a conflict

@@ -28,6 +28,8 @@ it.each([
   ["a tagged heading", "@1|a|## x #private|@2|b|## y|@3|c"],
   ["a tag below a heading", "a|### x|#private|@1|b"],
   ["a tagged second title above our heading", "# T|a|# x #private|## Annotations|@1|b"],
+  ["a tagged property below the title", "# T|Created: today\nTags: #private|a|## Annotations|@1|b"],
+  ["a tag above the summary", "# T|![](a.png)|[[private]]|a|## Annotations|@1|b"],
   ["a tag directly above a heading", "@1|a|#private\n## x|@2|b"],
   ["a comment of tags above a heading", "@1|a|<!-- #private -->|## x|@2|b"],
   ["a tagged paragraph above a list", "a|x: #private|- @1\n- @2"],

@@ -15,7 +15,7 @@ import {
 } from "../../src/reading/notes/notes";
 import { withPaperDetails } from "../../src/reading/notes/paper-details";
 import { undatedSession } from "../../src/reading/papers/paper-session";
-import { withoutPrivateParts } from "../../src/reading/publishing/private-fields";
+import { textsAfterMove, withMovedText } from "../../src/reading/season/moved-text";
 import { commentOutField, quoted, setField } from "../../src/reading/session/edit-front-matter";
 import { setKeptLines } from "../../src/reading/session/kept-lines";
 import { paste } from "../unit/importer/table-folder";
@@ -192,18 +192,18 @@ it("notes, their summary and their properties", () =>
     options,
   ));
 
-it("the privacy filter withholds whole lines, and changes only the endings of the others", () =>
+it("moving lines out of a file, one after another, and putting them back", () =>
   fc.assert(
-    fc.property(filling, (fill) => {
-      const before = fill(
-        "…\n\n## A\n\nSECRET … SECRET #private … SECRET\n## B\n\n…\n\n```mermaid\n%% SECRET … SECRET\n```\n\n…",
-      );
-      expect(withoutPrivateParts(before)).toBe(
-        withLineFeeds(before)
-          .replace(/(?<=## A\n)\n*SECRET[^\n]*\n/, "")
-          .replace(/%%[^\n]*/, ""),
-      );
-      expect(withoutPrivateParts(fill('---\ntags: ["…", private]\n---\nSECRET'))).toBe("");
+    fc.property(filling, fc.array(fc.nat(), { minLength: 1, maxLength: 4 }), (fill, choices) => {
+      const whole = withLineFeeds(fill(session));
+      let file = { text: whole, moved: "" };
+      for (const choice of choices) {
+        const lines = file.text.split("\n");
+        const shown = lines.toSpliced(choice % (lines.length - 1), 1).join("\n");
+        const texts = textsAfterMove("1.md", file, shown);
+        file = { text: texts.get("1.md")!, moved: texts.get("members-only/1.md")! };
+        expect([file.text, withMovedText(file.text, file.moved)]).toEqual([shown, whole]);
+      }
     }),
-    options,
+    { ...options, numRuns: 5 * options.numRuns },
   ));

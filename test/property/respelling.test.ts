@@ -1,8 +1,10 @@
-// What is withheld depends on what a document shows, not on how its links, pictures and code are spelled.
+// What stops a way out, and what Move Private Text then takes, depends on what a document shows, not on how its links,
+// pictures and code are spelled.
 import * as fc from "fast-check";
 import Markdown from "markdown-it";
 import { expect, it } from "vitest";
-import { withoutPrivateParts } from "../../src/reading/publishing/private-fields";
+import { passesGate } from "../../src/reading/publishing/gate";
+import { withoutPrivateParts } from "../../src/site/compat/private-fields";
 import { isSecret, wordsIn } from "../random-markdown";
 
 /** Writes inlines in the spellings that `choices` select. Without choices, it writes the plainest. */
@@ -105,7 +107,18 @@ const documents = fc.record({
 const md = new Markdown();
 const picturesIn = (text: string): readonly string[] => wordsIn(String(md.render(text).match(/<img src="[^"]*/g)));
 
-it("withholds the same words and files in every spelling", () =>
+const options = { numRuns: Number(process.env["FUZZ_RUNS"] ?? 200) };
+
+it("stops at the same documents in every spelling", () =>
+  fc.assert(
+    fc.property(documents, ({ head, chosen, choices }) => {
+      const respelled = write(head, chosen.slice(0, 1), choices);
+      expect(passesGate(respelled), respelled).toBe(!wordsIn(respelled).some(isSecret));
+    }),
+    options,
+  ));
+
+it("moves the same words and files in every spelling", () =>
   fc.assert(
     fc.property(documents, ({ head, chosen, choices }) => {
       const [plain, respelled] = [write(head, chosen, []), write(head, chosen, choices)];
@@ -113,5 +126,5 @@ it("withholds the same words and files in every spelling", () =>
       const open = wordsIn(plain).filter((word) => !isSecret(word));
       expect(wordsIn(withoutPrivateParts(respelled)), respelled).toEqual(open);
     }),
-    { numRuns: Number(process.env["FUZZ_RUNS"] ?? 200) },
+    options,
   ));

@@ -1,5 +1,5 @@
 // Random sessions and notes, with random private parts, go through every way out. No private word appears in any
-// output, and every other word that belongs there does, however the lines are wrapped or formatted.
+// output. After Move Private Text, every other word of a session does, however its lines are wrapped or formatted.
 import { readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
@@ -20,15 +20,17 @@ import { readNotes } from "../../src/reading/notes/notes";
 import { writeAnnotations } from "../../src/reading/notes/notes-annotations";
 import { exportedItems } from "../../src/reading/export/brief";
 import { publicSeason, publicSession } from "../../src/reading/publishing/privacy";
-import { publicProblems, publicSource } from "../../src/reading/publishing/private-fields";
 import { publicBrief } from "../../src/reading/export/public-brief";
 import { textAround } from "../../src/reading/publishing/withheld-passages";
 import { calendar } from "../../src/reading/schedule/calendar";
-import { readSeason } from "../../src/reading/season/read-season";
+import type { Season } from "../../src/reading/model/session";
+import { DoubtError } from "../../src/site/doubts";
 import { prepareSite } from "../../src/site/publishing";
+import { readSeasonFolder } from "../../src/site/read-season-folder";
 import { installationIn } from "../installation";
 import { formatted, isSecret, points as entries, sectionsOf, wordsIn, Writer } from "../random-markdown";
 import { siteProject } from "../site-project";
+import { folderWith, moveLosingNothing } from "../unit/site/publishable";
 
 const shapes = fc.record({
   sections: sectionsOf(1),
@@ -55,7 +57,8 @@ ${isHidden ? "tags: [private]\n" : ""}`;
   const text = [...writer.sections(shape.sections, 2, isHidden), "## Discussion", ...points.map((each) => each.text)];
   const minutes = ["## Minutes (8 October)", ...points.map((each) => each.minutes)].join("\n\n");
   const source = `---\n${fields}---\n\n${text.join("\n\n")}\n\n${minutes}\n`;
-  return { title, text: text.join("\n"), minutes, source, notes: writeNotes(shape, writer) };
+  const plainNote = `**Note** ^n-cccccccccc\n\n${writer.word(isHidden)}\n`;
+  return { title, text: text.join("\n"), minutes, source, notes: writeNotes(shape, writer), plainNote };
 }
 
 function writeNotes({ notes, privateFrom, privateFile }: Shape, writer: Writer): string {
@@ -69,7 +72,7 @@ function writeNotes({ notes, privateFrom, privateFile }: Shape, writer: Writer):
       // Comments do not nest.
       writer.paragraph(hides, place === "body", place === "comment" ? 0 : style),
       // Earlier releases copied a note's words into a link to it. This one leads to a note on another paper.
-      `[[other#^n-bbbbbbbbbb|${writer.word(true)}]]`,
+      ...(style % 5 === 0 ? [`[[other#^n-bbbbbbbbbb|${writer.word(true)}]]`] : []),
       ...writer.blocks(place === "comment" ? [] : blocks, hides, false),
     ];
     const heading = at === privateFrom ? [`## ${writer.word(true)} #private`] : [];
@@ -81,13 +84,17 @@ function writeNotes({ notes, privateFrom, privateFile }: Shape, writer: Writer):
 const publicWordsIn = (...texts: readonly string[]): readonly string[] =>
   wordsIn(texts.join(" ")).filter((word) => !isSecret(word));
 
-function expectOutputs({ title, text, minutes, source, notes: notesText }: ReturnType<typeof write>): void {
-  const written = readSeason(seasonText, "club", [{ fileName: "1-a.md", source }], registry).season;
+type Files = ReturnType<typeof write>;
+
+/** A session's prose must be there only once it `hasMoved`. A note with any mark stays behind whole. */
+function expectOutputs(written: Season, { title, notes: notesText, plainNote, ...files }: Files, hasMoved: boolean): void {
+  const [text, minutes] = hasMoved ? [files.text, files.minutes] : ["", ""];
   const own = written.sessions[0]!;
   const season = publicSeason(written);
   const session = publicSession(own);
-  const all = readNotes(notesText, "", own).notes;
+  const all = [notesText, plainNote].flatMap((each) => readNotes(each, "", own).notes);
   const { notes } = selectNotes(all, textAround(own, written)).paper;
+  const sharedNotes = [plainNote, ...all.filter(({ id }) => notes.some((each) => each.id === id)).map(({ body }) => body)];
   const options = { content: { session: "s1", readings: [], pictures: [], notes }, locale: "en-GB" };
   const agenda = agendaOf(season, session, registry, true);
   const recap = recapOf([], agenda.minuted, (id) => agenda.minutes[id] ?? noMinutes);
@@ -95,27 +102,26 @@ function expectOutputs({ title, text, minutes, source, notes: notesText }: Retur
     key: note.id,
     note,
     heading: "",
-    passage: note.citation!.quotation,
+    passage: note.citation?.quotation ?? "",
     text: note.body,
   }));
   const questions = own.points.map((point) => ({ context: "", text: point.text }));
   const lists = [exportedItems(items, () => ""), questions].map((each) => ({ title: "List", items: each }));
   const brief = publicBrief({ title: "Brief", subtitle: "", lists }, own);
-  const problems = source.split("\n").map((message, line) => ({ line, message, severity: "warning" as const }));
-  const everything = [title, text, minutes, notesText];
+  const everything = [title, text, minutes, ...sharedNotes];
   const outputs = {
     html: [renderHtmlExport(season, session, registry, { ...options, css: "" }), everything],
     markdown: [
       renderMarkdownExport(season, session, registry, { ...options, pictureFile: () => "", drawingFile: () => "" }),
       everything,
     ],
-    annotations: [writeAnnotations(session, notes, { season: "club", member: "" }), [notesText]],
-    hypothesis: [JSON.stringify(hypothesisFiles(session, notes, "")), [notesText]],
+    annotations: [writeAnnotations(session, notes, { season: "club", member: "" }), sharedNotes],
+    hypothesis: [JSON.stringify(hypothesisFiles(session, notes, "")), []],
     "brief as HTML": [
       briefAsHtml(brief, { css: "", linkBase: "", renderNote: createNoteRenderer(season, session, registry) }),
-      [notesText, ...session.points.map((point) => point.text)],
+      [plainNote, ...session.points.map((point) => point.text)],
     ],
-    "brief as Markdown": [briefAsMarkdown(brief, ""), [notesText]],
+    "brief as Markdown": [briefAsMarkdown(brief, ""), [plainNote]],
     calendar: [
       calendar(season, season.sessions, { stamp: 0, locale: "en-GB" })?.replaceAll("\r\n ", "") ?? "",
       [title],
@@ -123,7 +129,6 @@ function expectOutputs({ title, text, minutes, source, notes: notesText }: Retur
     "group page": [writeGroupPage(season), [title]],
     meeting: [JSON.stringify(agenda), [title, minutes]],
     recap: [recapMessage(agenda, recap, () => undefined), [title, minutes]],
-    "MCP server": [JSON.stringify(publicProblems(problems, source, own)), [title]],
   } as const;
   for (const [name, [output, expected]] of Object.entries(outputs)) {
     const words = wordsIn(output);
@@ -135,51 +140,62 @@ function expectOutputs({ title, text, minutes, source, notes: notesText }: Retur
   }
 }
 
-/** A later session that has nothing private of its own holds the minutes. */
-function expectCarriedOver({ source, minutes }: ReturnType<typeof write>): void {
-  const later = `---\nid: s2\nnumber: 2\ntitle: Later\nmeeting: 2001-03-18\n---\n\n${minutes}\n`;
-  const files = [source, later].map((text, at) => ({ fileName: `${at + 1}-a.md`, source: text }));
-  const session = readSeason(seasonText, "club", files, registry).season.sessions[1]!;
-  for (const shown of [JSON.stringify(publicSession(session)), publicSource(later, session)])
-    expect(wordsIn(shown)).toEqual(publicWordsIn(minutes));
+/** A later session that has nothing private of its own repeats the minutes. */
+async function expectStoppedThenMoved(files: Files): Promise<void> {
+  const later = `---\nid: s2\nnumber: 2\ntitle: Later\nmeeting: 2001-03-18\n---\n\n${files.minutes}\n`;
+  const texts = { "club/season.md": seasonText, "club/1-a.md": files.source, "club/2-a.md": later };
+  const folder = join(folderWith(texts), "club");
+  const read = async (): Promise<Season> => (await readSeasonFolder(folder, registry)).season;
+  const before = await read();
+  const [own] = before.sessions;
+  expect(own?.isPrivate ?? own?.doubts?.length).toBeTruthy();
+  expectOutputs(before, files, false);
+  await moveLosingNothing(folder);
+  const after = await read();
+  expect(after.sessions.flatMap(({ doubts = [], isPrivate }) => (isPrivate ? [] : doubts))).toEqual([]);
+  expectOutputs(after, files, true);
+  expect(wordsIn(JSON.stringify(publicSession(after.sessions[1]!))).filter(isSecret)).toEqual([]);
 }
 
 const numRuns = Number(process.env["FUZZ_RUNS"] ?? 25);
 
-it("exports, the brief, the meeting and the MCP server get every public word and no private one", () =>
+it("exports, the brief and the meeting get no private word, and after the move every public one", () =>
   fc.assert(
     fc.property(shapes, fc.integer({ min: 1, max: 4 }), async (shape, wordsPerLine) => {
-      const wrapped = write(shape, new Writer(wordsPerLine), 1);
-      expectOutputs(wrapped);
-      expectCarriedOver(wrapped);
+      await expectStoppedThenMoved(write(shape, new Writer(wordsPerLine), 1));
       const files = write(shape, new Writer(Infinity), 1);
-      expectOutputs({ ...files, source: await formatted(files.source), notes: await formatted(files.notes) });
+      await expectStoppedThenMoved({ ...files, source: await formatted(files.source), notes: await formatted(files.notes) });
     }),
     { numRuns },
   ));
 
-it("a public website, with its data, search and calendars, gets every public word and no private one", async () => {
+it("a public website stops, and after the move its data, search and calendars get every public word and no private one", async () => {
   const { root, out, write: writeFile } = siteProject();
   onTestFinished(() => rmSync(root, { recursive: true }));
   const installation = installationIn(root);
   writeFile("sessions/club/season.md", seasonText);
   const writer = new Writer(3);
   const expected = (await fc.sample(shapes, { numRuns })).flatMap((shape, at) => {
-    const { title, text, source, notes } = write(shape, writer, at + 1);
-    const isTagged = at % 2 === 0;
-    const attached = `${writer.word(isTagged || shape.privateFile === "session")}\n\n${isTagged ? "#private" : ""}`;
+    const { title, text, source, notes, plainNote } = write(shape, writer, at + 1);
+    const attached = `${writer.word(shape.privateFile === "session")}\n\n<!-- ${writer.word(true)} -->\n`;
     writeFile(`sessions/club/${at + 1}.txt`, attached);
     writeFile(
       `sessions/club/${at + 1}-a.md`,
       source.replace("## Discussion", `## Handout\n\n[Agenda](${at + 1}.txt) <!-- public -->\n\n$&`),
     );
     writeFile(`notes/club/${at + 1}-a.member.md`, notes);
-    return shape.privateFile === "session" ? [] : [title, text, notes, attached];
+    writeFile(`notes/club/${at + 1}-a.other.md`, plainNote);
+    return shape.privateFile === "session" ? [] : [title, text, plainNote, attached];
   });
-  await (await prepareSite({ folders: [join(root, "sessions/club")], out, installation })).write();
+  const folder = join(root, "sessions/club");
+  await expect(prepareSite({ folders: [folder], out, installation })).rejects.toThrow(DoubtError);
+  await moveLosingNothing(folder);
+  await (await prepareSite({ folders: [folder], out, installation })).write();
   const paths = readdirSync(out, { recursive: true, encoding: "utf8" }).filter((path) =>
     /\.(?:html|json|ics|txt)$/.test(path),
   );
   const bytes = paths.map((path) => readFileSync(join(out, path), "utf8").replaceAll("\r\n ", "")).join(" ");
-  expect(wordsIn(bytes)).toEqual(publicWordsIn(...expected));
+  const words = wordsIn(bytes);
+  expect(words.filter(isSecret)).toEqual([]);
+  expect(publicWordsIn(...expected).filter((word) => !words.includes(word))).toEqual([]);
 });

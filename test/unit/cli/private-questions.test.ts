@@ -1,19 +1,14 @@
-// What belongs to a private question stays out of every way out, wherever the question is kept.
+// What belongs to a private question stops every way out, and stays out after the move, wherever the question is kept.
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
-import { expect, it, onTestFinished, vi } from "vitest";
-import { guideCommand } from "../../../src/cli/papers/guide";
-import { publicGuide, readGuideFile } from "../../../src/cli/papers/guide-file";
-import { renderPage } from "../../../src/reading/page/page";
+import { expect, it, onTestFinished } from "vitest";
 import { publicSeason } from "../../../src/reading/publishing/privacy";
 import { redactSeason } from "../../../src/site/private-text";
 import { readSeasonFolder } from "../../../src/site/read-season-folder";
-import { prose } from "../../papers/pieces";
 import { known } from "../reading/session/known-labs";
-
-vi.mock("../../../src/cli/proofs/write-proofs", () => ({ writeProofs: async () => "" }));
-vi.mock("../../../src/cli/papers/read-pdf", () => ({ readPdf: async () => ({ pages: [prose(700)], labels: [] }) }));
+import { moveLosingNothing } from "../site/publishable";
+import { runCapturing } from "./run-capturing";
 
 const head = (group: string): string => `---
 id: s1
@@ -55,17 +50,17 @@ function season(
   return folder;
 }
 
-/** Expects PLAIN and no SECRET in each way out of a session, and among the unshaded words of its author's page. */
-async function expectOnlyPlain(folder: string, fileName: string, isShaded = fileName === "2.md"): Promise<void> {
+/** Expects the website to stop, and after the move PLAIN and no SECRET in each way out of a session. */
+async function expectOnlyPlain(folder: string, fileName: string): Promise<void> {
+  expect(redactSeason(await readSeasonFolder(folder, known), "internal", known, Date.now()).doubts).not.toEqual([]);
+  await moveLosingNothing(folder);
   const source = await readSeasonFolder(folder, known);
-  const guide = publicGuide(await readGuideFile(join(folder, fileName)));
-  const session = source.season.sessions.find((each) => each.fileName === fileName)!;
-  const [body = ""] = renderPage(source.season, session, [], known).match(/<div class="body">[^]*?<\/div>/) ?? [];
+  const site = redactSeason(source, "internal", known, Date.now());
+  expect(site.doubts).toEqual([]);
   const waysOut = {
-    guide: [guide.source, guide.session, guide.problems],
+    guide: await runCapturing("guide", join(folder, fileName), "--article"),
     exports: publicSeason(source.season),
-    site: redactSeason(source, "internal", known, Date.now()).season,
-    ...(isShaded && { page: body.replace(/<(\w+)[^>]* data-private=[^]*?<\/\1>|<[^>]*>/g, "") }),
+    site: site.season,
   };
   for (const [name, shown] of Object.entries(waysOut))
     expect([name, ...new Set(JSON.stringify(shown).match(/SECRET|secret|PLAIN/g))]).toEqual([name, "PLAIN"]);
@@ -107,14 +102,10 @@ it.each([
 it.each([
   ["words", "::: point s2.members.1\nWhen, ALIKE?\n:::\n", "### When, ALIKE?"],
   ["id", point(2, "Why, ALIKE?"), "<!-- point: s1.members.2 -->\n### Why, ALIKE?"],
-])("shades and reports the minutes that a question loses by sharing a private one's %s", async (_, own, heading) => {
+])("moves the minutes that a question loses by sharing a private one's %s", async (_, own, heading) => {
   const second = `## Discussion\n\n${own}\n## Minutes\n\n${heading}\n\n- SECRET\n\n### Other\n\n- PLAIN\n`;
   const folder = season(point(2, "When, ALIKE? #private"), {}, "Members", second);
   await expectOnlyPlain(folder, "2.md");
-  const source = await readSeasonFolder(folder, known);
-  const html = renderPage(source.season, source.season.sessions[1]!, [], known);
-  expect(html).toMatch(/ data-private=[^>]*>(?:<[^>]*>|\s)*SECRET/);
-  expect(redactSeason(source, "internal", known, Date.now()).withheld.join()).toMatch(/lines of 2\.md/);
 });
 
 const copied = "vscode://idsrg.reading-group/session?id=s1&season=club&at=";
@@ -146,15 +137,14 @@ it.each([
     "[this](https://a.example/sessions/club/s1.html#section-secret-private)",
   ],
 ])("withholds the private words in another session's link to %s", (_, first, link) =>
-  expectOnlyPlain(season(`Text.\n\n${first}\n`, {}, "Members", `PLAIN ${link}\n`), "2.md", false),
+  expectOnlyPlain(season(`Text.\n\n${first}\n`, {}, "Members", `PLAIN ${link}\n`), "2.md"),
 );
 
 it("keeps the links to another session's public headings and passages", async () => {
   const links = `[Open](session:s1#open) [a](${copied}:~:text=Our%20open%20plan) [b][1]\n\n[1]: session:s1#open\n`;
-  const source = await readSeasonFolder(
-    season("## Open\n\nOur open plan.\n\n## Shut #private\n", {}, "Members", links),
-    known,
-  );
+  const folder = season("## Open\n\nOur open plan.\n\n## Shut #private\n", {}, "Members", links);
+  await moveLosingNothing(folder);
+  const source = await readSeasonFolder(folder, known);
   for (const { sessions } of [publicSeason(source.season), redactSeason(source, "internal", known, Date.now()).season])
     expect(sessions[1]?.body).toContain(links);
 });
@@ -167,7 +157,9 @@ it("puts a follow-up in a file below its parent, and publishes it with a public 
     5: point(5, "E?"),
     6: point(6, "F? #private"),
   };
-  const source = await readSeasonFolder(season(`## Discussion\n\n${point(1, "A?")}`, questions), known);
+  const folder = season(`## Discussion\n\n${point(1, "A?")}`, questions);
+  await moveLosingNothing(folder);
+  const source = await readSeasonFolder(folder, known);
   expect(source.warnings).toEqual([]);
   const [session] = redactSeason(source, "internal", known, Date.now()).season.sessions;
   expect(session?.points.map(({ text, under = "" }) => text + under.slice(-1))).toEqual([
@@ -182,23 +174,4 @@ it("puts a follow-up in a file below its parent, and publishes it with a public 
 it("leaves out follow-ups that follow each other", async () => {
   const { warnings } = await readSeasonFolder(season("", { 1: point(1, "A?", 2), 2: point(2, "B?", 1) }), known);
   expect(warnings).toHaveLength(2);
-});
-
-it("quotes no private text in the report that comes with proofs", async () => {
-  const body =
-    "> Nobody ever PLAIN tested this.\n\nSo it says.\n\n## Ours\n\n> We never tested it, SECRET.\n\n— Bob #private\n";
-  const folder = season(body);
-  const log = vi.spyOn(console, "log").mockReturnValue();
-  onTestFinished(() => log.mockRestore());
-  const report = async (options: Parameters<typeof guideCommand>[0]): Promise<string> => {
-    log.mockClear();
-    await guideCommand({ pdf: ["lamps.pdf"], ...options }, [join(folder, "1.md")]);
-    return log.mock.calls.join("\n");
-  };
-  expect(await report({})).toContain("SECRET");
-  for (const json of [false, true]) {
-    const text = await report({ proofs: join(folder, "proofs"), json });
-    expect(text).not.toContain("SECRET");
-    expect(text).toMatch(/PLAIN[^]*Not shown: 1 problem/);
-  }
 });

@@ -11,6 +11,7 @@ import { ferryGuide, ferryPdf, ferryTitle } from "../../papers/ferry";
 import { makePdf } from "../../papers/make-pdf";
 import { relayPdf } from "../../papers/relay";
 import { shippedSeasons } from "../reading/session/shipped-sessions";
+import { moveLosingNothing } from "../site/publishable";
 
 const root = join(import.meta.dirname, "../../..");
 const cli = join(root, "dist/cli.js");
@@ -303,20 +304,24 @@ it("proofreads a guide against the group's own simulation, and returns its sheet
   expect(readFileSync(join(cwd, "proofs/proofs.html"), "utf8")).toMatch(/<h3>Everybody commits<\/h3><svg/);
 });
 
-it("keeps a guide's private text out of its printed article and its proofs", async () => {
-  const text = `Ours.\n\n## Mine #private\n\n> [Salary](lab:paxos/one-leader "shows: my salary")\n\nSalary talk.\n`;
+it.each([
+  ["a tag", "## Salary #private", "This is tagged as private."],
+  ["a comment", "<!-- Salary -->", "This has a comment"],
+  ["a call", "Passcode: salary42", "This looks like a call"],
+  ["a public season's minutes", "## Minutes", "This looks like minutes"],
+])("the guide tools stop at %s with its file and line, until the text has moved", async (name, line, reason) => {
   const draft = write(
-    "secret/sessions/mine/1-vote.md",
-    `---\nid: vote\nnumber: 1\ntitle: Vote\nwhen: soon\nreadings: []\n---\n\n${text}`,
+    `${name}/sessions/mine/1-vote.md`,
+    `---\nid: vote\nnumber: 1\ntitle: Vote\nwhen: soon\nreadings: []\n---\n\n## Ours\n\n${line}\n`,
   );
-  const { stdout } = idsrg("guide", draft, "--article");
-  expect(stdout).toContain("Ours.");
-  expect(stdout).not.toMatch(/salary/i);
-  const { stderr } = idsrg("guide", draft, "--proofs", "public-proofs");
-  expect(readFileSync(join(cwd, "public-proofs/proofs.html"), "utf8")).not.toMatch(/salary/i);
-  expect(stderr).toContain("line numbers may differ");
-  const { content } = await client.callTool({ name: "proofread_guide", arguments: { file: draft } });
-  expect(content).toEqual([{ type: "text", text: expect.stringMatching(/^0 problems\. Private text/) }]);
+  write(`${name}/sessions/mine/season.md`, "---\nid: mine\ntitle: Mine\n---\n");
+  for (const tool of ["check_guide", "proofread_guide"]) {
+    const answer = await ask(tool, { file: draft });
+    expect(answer).toContain(`Refused: 1-vote.md:11: ${reason}`);
+    expect(answer).not.toMatch(/salary/i);
+  }
+  await moveLosingNothing(dirname(draft));
+  expect(await ask("proofread_guide", { file: draft })).toMatch(/^0 problems/);
 });
 
 it("refuses to proofread a guide that is wholly private, instead of passing it unread", async () => {

@@ -8,7 +8,6 @@ import { stopAt, stopsOf } from "../../../src/lab-kit/story/clip";
 import { clipOfScene, pairOfSwitch } from "../../../src/lab-kit/scenes/guide-runs";
 import { narrationAt } from "../../../src/lab-kit/story/phrases";
 import { reelOf } from "../../../src/lab-kit/story/reel";
-import { withoutHeadingNames } from "../../../src/reading/publishing/heading-links";
 import { hasIntroduced } from "../../../src/reading/model/scene";
 import { parseSession } from "../../../src/reading/session/parse-session";
 
@@ -132,9 +131,4 @@ describe("a switch", () => {
     const { kept, broken } = pairIn(`${ballot}[A leader adopts a vote.](rule:paxos/B3)`, "paxos");
     expect([kept.line, broken.line]).toEqual(["Rome wanted coffee, but gets tea chosen", "Rome gets coffee chosen"]);
   });
-});
-
-it("a phrase is no link to a heading, even if its mark has the name of a private one", () => {
-  const text = "[Lima votes](step:chosen#Lima)";
-  expect(withoutHeadingNames(text, () => true)).toBe(text);
 });

@@ -6,12 +6,11 @@ import type { PublishRequest } from "../../../src/site/publishing";
 import { fake } from "../../stand-in/fake";
 import { window, world } from "../../stand-in/vscode";
 import { highlight, home, openPdf, openSession, uriOf, sharingAs } from "../../stand-in/window";
-import { findDoubts } from "../../../src/site/doubts";
 import { clubFiles, noteSaying, offer, offerDetails, openBoats, openClub, seasonFile, sessionFile } from "./club";
 import type { Prompt, User } from "./scripted-user";
 
 const { site, mcp } = vi.hoisted(() => ({
-  site: { unseen: [] as object[], doubts: [] as object[], written: [] as unknown[], out: "" },
+  site: { unseen: [] as object[], written: [] as unknown[], out: "" },
   mcp: { providers: [] as { provideMcpServerDefinitions(): readonly object[] }[] },
 }));
 
@@ -23,16 +22,14 @@ vi.mock("vscode", async () => ({
 }));
 vi.mock("../../../src/site/publishing", () => ({
   prepareSite: async ({ audience, out }: PublishRequest) =>
-    site.doubts.length > 0
-      ? Promise.reject(Object.assign(new Error("A doubt."), { doubts: site.doubts.splice(0) }))
-      : {
+({
           audience,
           published: ["The schedule"],
           withheld: [],
           warnings: [],
           unseen: site.unseen,
           write: async () => Object.assign(site, { out }).written.push(audience),
-        },
+        }),
   objectionToPages: async () => undefined,
   keepOutOfGit: async () => [],
   workflowPath: "site.yml",
@@ -42,7 +39,7 @@ beforeAll(async () => {
   await import("../../../src/lab-kit/compiler/compiling");
 });
 beforeEach(() => {
-  Object.assign(site, { unseen: [], rangeOffers: [], written: [] });
+  Object.assign(site, { unseen: [], written: [] });
   Object.assign(world, { opened: [], runCommand: () => undefined });
 });
 
@@ -350,29 +347,6 @@ describe("publishing", () => {
     dismiss();
     await vi.waitFor(() => expect([...shown]).toEqual([]));
   });
-
-  it.each([
-    ["Make private", "## Recap #private", 1],
-    ["This is public", "## Recap <!-- public -->", 1],
-    [undefined, "## Recap", 0],
-  ])(
-    "writes the answer “%s” to a doubt into the source, and goes on only if there is one",
-    async (answer, line, count) => {
-      const [path, written] = ["/club/sessions/spring/rules.md", "We row.\n\n## Recap\n\nWe met.\n"];
-      const context = { withholdsMinutes: true, withholdsCalls: true, contacts: [], taggedLines: new Set<string>() };
-      site.doubts = [...findDoubts({ path, written, shown: written }, { ...context, leadsToPrivate: () => false })];
-      const { user } = recordingUser({ input: "site" });
-      const asked = vi.fn((_: Prompt) => answer);
-      const { services, disk } = await openClub({
-        user: (prompt) => (prompt.choices.includes("This is public") ? asked(prompt) : user(prompt)),
-        files: { [path]: written.replaceAll("\n", "\r\n") },
-      });
-      await services.run("idsrg.publishSeason", undefined);
-      expect(asked.mock.calls.map(([{ detail }]) => detail)).toEqual(["rules.md (doubt 1 of 1)\n3: ## Recap"]);
-      expect(disk.textsUnder("/club/sessions/spring")["rules.md"]).toBe(`We row.\r\n\r\n${line}\r\n\r\nWe met.\r\n`);
-      expect(site.written).toHaveLength(count);
-    },
-  );
 
   it("from a task asks nothing, and is not remembered as the usual site", async () => {
     const { prompts, user } = recordingUser();

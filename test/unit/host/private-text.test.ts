@@ -1,41 +1,52 @@
-// The Markdown editor shades private text, and Make Selection Private marks it.
-import { expect, it, onTestFinished, vi } from "vitest";
-import { shadePrivateText } from "../../../src/host/commands/private-text";
+// The Markdown editor shades the lines that stop a file, and Make Selection Private takes text out of it.
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { watchPrivateText } from "../../../src/host/commands/private-text";
+import { publicSession } from "../../../src/reading/publishing/privacy";
 import { window, world } from "../../stand-in/vscode";
 import { home, uriOf } from "../../stand-in/window";
 import { openClub, sessionFile } from "./club";
 
-const { Position, Range } = vi.hoisted(() => {
-  class EditorPosition {
+const { Position } = vi.hoisted(() => ({
+  Position: class {
     constructor(
       readonly line: number,
       readonly character: number,
     ) {}
-  }
-  class EditorRange {
-    constructor(
-      readonly start: EditorPosition,
-      readonly end: EditorPosition,
-    ) {}
-  }
-  return { Position: EditorPosition, Range: EditorRange };
-});
-vi.mock("vscode", async () => ({ ...(await import("../../stand-in/vscode")), Position, Range }));
+  },
+}));
+vi.mock("vscode", async () => ({ ...(await import("../../stand-in/vscode")), Position }));
 
 type Place = InstanceType<typeof Position>;
 
-/** Shows a file with Windows line endings, of which line 6 is selected. */
-function showEditor(path: string, lines: readonly string[]) {
-  let text = lines.join("\r\n");
+const rangeOf = (start: Place, end: Place) => ({ start, end, isEmpty: String(Object.values(start)) === String(Object.values(end)) });
+
+/** Shows a file with unsaved text, in which each selection stands between « and ». */
+function showEditor(path: string, marked: string) {
+  let text = marked.replaceAll(/[«»]/g, "");
+  const placeAfter = (before: string): Place => {
+    const lines = before.replaceAll(/[«»]/g, "").split("\n");
+    return new Position(lines.length - 1, lines.at(-1)!.length);
+  };
   const offsetAt = ({ line, character }: Place): number => text.split(/(?<=\n)/, line).join("").length + character;
+  const document = {
+    uri: uriOf(path),
+    isDirty: true,
+    getText: () => text,
+    save: async () => (world.disk.put(path, text), true),
+    lineAt: (at: number | Place) => {
+      const lineNumber = typeof at === "number" ? at : at.line;
+      const line = text.split(/\r?\n/)[lineNumber]!;
+      return { lineNumber, text: line, range: rangeOf(new Position(lineNumber, 0), new Position(lineNumber, line.length)) };
+    },
+  };
   const editor = {
+    document,
     shaded: [] as readonly string[],
-    document: { uri: uriOf(path), getText: () => text },
-    selections: [new Range(new Position(6, 0), new Position(7, 0))],
-    setDecorations: (_type: unknown, all: readonly { range: InstanceType<typeof Range> }[]) => {
-      editor.shaded = all.map(({ range }) =>
-        text.slice(offsetAt(range.start), offsetAt(range.end)).replaceAll(/\s+/g, " "),
-      );
+    selections: [...marked.matchAll(/«[^»]*»/g)].map(({ index, 0: { length } }) =>
+      rangeOf(placeAfter(marked.slice(0, index)), placeAfter(marked.slice(0, index + length))),
+    ),
+    setDecorations: (_type: unknown, all: readonly { range: ReturnType<typeof rangeOf> }[]) => {
+      editor.shaded = all.map(({ range }) => text.slice(offsetAt(range.start), offsetAt(range.end)));
     },
     edit: async (build: (builder: object) => void) => {
       const insertions: [number, string][] = [];
@@ -49,18 +60,100 @@ function showEditor(path: string, lines: readonly string[]) {
   return editor;
 }
 
-const marked = ["<!-- private --> Mine. <!-- /private -->", "%%aside%%"];
+const head = "---\nid: s1\nnumber: 1\ntitle: Boats\nmeeting: 2099-03-04\n---\n\n";
+const movedFile = "/club/sessions/spring/members-only/1-boats.md";
+
+async function openEditing() {
+  const club = await openClub();
+  const read = (path: string): string | undefined => club.disk.allTextsUnder("")[path.slice(1)];
+  const makePrivate = async (path: string, marked: string): Promise<void> => {
+    showEditor(path, marked);
+    await club.services.run("idsrg.makePrivate", undefined);
+    await club.settle();
+  };
+  const session = async () => (await club.services.library.session("spring/s1"))!.session;
+  return { ...club, read, makePrivate, session };
+}
 
 it.each([
-  [sessionFile, "id: s1", marked],
-  [`${home}/pdfs/a.md`, "idsrg: pdfs/a", marked],
-  ["/club/README.md", "title: Nothing filters this", []],
-])("in %s, shades only what is withheld", async (path, field, shaded) => {
+  [sessionFile, "id: s1", ["Mine. #private", "Also %%aside%% open."], true],
+  [sessionFile, "private: true", [], true],
+  [`${home}/pdfs/a.md`, "idsrg: pdfs/a", [], true],
+  ["/club/README.md", "title: Nothing publishes this", [], false],
+])("in %s with “%s”, shades only the lines that stop it", async (path, field, shaded, canBePrivate) => {
   const { services, settle } = await openClub();
-  const editor = showEditor(path, ["---", field, "---", "", "Open.", "", "Mine.", "", "Also %%aside%% open."]);
-  await services.run("idsrg.makePrivate", undefined);
-  const shading = shadePrivateText(services);
+  const editor = showEditor(path, `---\n${field}\n---\n\nOpen.\n\nMine. #private\n\nAlso %%aside%% open.`);
+  const watching = watchPrivateText(services);
   await settle();
-  shading.dispose();
-  expect([editor.shaded, world.context["idsrg.canBePrivate"]]).toEqual([shaded, shaded.length > 0]);
+  watching.dispose();
+  expect([editor.shaded, world.context["idsrg.canBePrivate"]]).toEqual([shaded, canBePrivate]);
+});
+
+describe("in a session, Make Selection Private", () => {
+  const cases = [
+    ["part of a line", "Open «SECRET» words.\n", "Open words.\n"],
+    ["the start of a line", "«SECRET.» Open.\n", "Open.\n"],
+    ["a nested item's first words", "- One\n  - «SECRET.» Open.\n", "- One\n  - Open.\n"],
+    ["whole lines", "Open.\n\n«SECRET one.\nSECRET two.\n»\nAlso open.\n", "Open.\n\nAlso open.\n"],
+    ["parts of two lines", "Open «SECRET\nSECRET» words.\n", "Open words.\n"],
+    ["the cursor's line", "- One\n- SEC«»RET\n- Two\n", "- One\n- Two\n"],
+    ["two cursors' line", "- One\n- S«»EC«»RET\n- Two\n", "- One\n- Two\n"],
+    ["an item's text", "- One\n- «SECRET»\n- Two\n", "- One\n- Two\n"],
+    ["several selections", "A «SECRET» b «SECRET» c.\n\n«SECRET.»\n\nOpen.\n", "A b c.\n\nOpen.\n"],
+    ["two paragraphs", "Open.\n\n«SECRET.»\n\n«SECRET too.»\n\nAlso open.\n", "Open.\n\nAlso open.\n"],
+    ["the end of the file", "Open.\n«SECRET.»", "Open."],
+  ] as const;
+
+  it.each(cases.flatMap(([name, ...texts]) => ["\n", "\r\n"].map((ending) => [name, ending, ...texts] as const)))(
+    "moves exactly %s, with the line ending %j",
+    async (_, ending, marked, rest) => {
+      const { makePrivate, read, session, screen, filesWith } = await openEditing();
+      await makePrivate(sessionFile, (head + marked).replaceAll("\n", ending));
+      expect(screen.errors).toEqual([]);
+      expect(read(sessionFile)).toBe((head + rest).replaceAll("\n", ending));
+      expect(filesWith("SECRET")).toEqual(["sessions/spring/members-only/1-boats.md"]);
+      expect(read("/club/sessions/spring/members-only/.gitignore")).toMatch(/^\*$/m);
+      const own = await session();
+      expect(own.body.trim()).toBe(marked.replaceAll(/[«»]/g, "").trim());
+      expect([own.doubts, JSON.stringify(publicSession(own))]).toEqual([undefined, expect.not.stringContaining("SECRET")]);
+    },
+  );
+
+  it("keeps what it has moved before, and each version of the ignored file in the personal folder", async () => {
+    const { makePrivate, read, session, services, disk } = await openEditing();
+    await makePrivate(sessionFile, `${head}One «FIRST» two SECOND three. \n\nTagged. #private\n`);
+    const first = read(movedFile);
+    disk.advanceClock(3_600_000);
+    await makePrivate(sessionFile, read(sessionFile)!.replace("SECOND", "«$&»").replace("Tagged. #private", "«$&»"));
+    expect((await session()).body).toContain("One FIRST two SECOND three. \n\nTagged. #private");
+    const { versions } = services;
+    const folder = versions.folderOf(uriOf(movedFile));
+    expect(folder.path.startsWith(`${home}/`)).toBe(true);
+    const texts = await Promise.all((await versions.list(folder)).map((each) => versions.read(folder, each)));
+    expect(new Set(texts)).toEqual(new Set([first, read(movedFile)]));
+  });
+
+  it("leaves the text in its file if the ignored one cannot be written", async () => {
+    const { makePrivate, read, screen, disk } = await openEditing();
+    disk.readOnly.push(movedFile.replace("1-boats.md", ".1-boats.md"), movedFile);
+    await makePrivate(sessionFile, `${head}Open «SECRET» words.\n`);
+    expect([screen.errors.length, read(sessionFile)]).toEqual([1, `${head}Open SECRET words.\n`]);
+  });
+});
+
+it.each([
+  ["«First\nline.\n\nSecond.»", "First\nline. #private\n\nSecond. #private"],
+  ["**Note** «on p. 1» ^n-a\n\nText.", "**Note** on p. 1 #private ^n-a\n\nText."],
+  ["One.\n\nT«»wo.  \n\nThree.", "One.\n\nTwo. #private  \n\nThree."],
+])("in a notes file, tags the selection in %j, and saves it", async (marked, tagged) => {
+  const { makePrivate, read } = await openEditing();
+  const [path, properties] = [`${home}/pdfs/a.md`, "---\nidsrg: pdfs/a\n---\n\n"];
+  await makePrivate(path, properties + marked);
+  expect(read(path)).toBe(properties + tagged);
+});
+
+it("refuses a file that is neither a session nor notes", async () => {
+  const { makePrivate, screen, filesWith } = await openEditing();
+  await makePrivate("/club/README.md", "«Mine.»");
+  expect([screen.errors, filesWith("Mine")]).toEqual([[expect.stringContaining("Select some text")], []]);
 });

@@ -4,7 +4,6 @@ import { describe, expect, it, vi } from "vitest";
 import { addToCalendar } from "../../../src/host/commands/authoring/export-season";
 import { draftGuide } from "../../../src/host/commands/guides/draft-guide";
 import { confirmContents } from "../../../src/host/commands/publish-review";
-import { seasonCheck } from "../../../src/host/library/check-export";
 import { saveExport } from "../../../src/host/library/save-export";
 import { applyChanges } from "../../../src/host/library/session-file";
 import { FileRepairs } from "../../../src/host/notes/file-repairs";
@@ -187,15 +186,19 @@ describe("the group's folder takes no", () => {
   });
 });
 
-it("an export that has private text is not written", async () => {
-  const { entry, filesWith } = await start({ files: withPrivateText });
-  const uri = uriOf("/reader/a.html");
-  const render = () => [{ uri, content: "<p>The SECRET rent has doubled.</p>" }];
-  await expect(
-    saveExport({ name: "a", filters: {}, isPersonal: false, to: uri, render, check: () => seasonCheck(entry) }),
-  ).rejects.toThrow(/\.md:\d+: Text that is marked as private here would appear in a\.html/);
-  expect(filesWith("SECRET", "/reader")).toEqual([]);
-});
+it.each(["exportSession", "addToCalendar", "exportCalendar", "exportPage"])(
+  "%s stops at private text, with its file and line, and quotes nothing",
+  async (name) => {
+    const { services, screen, disk, settle } = await openClub({ files: withPrivateText, user: ({ choices }) => choices[0] });
+    await openBoats(services);
+    await settle();
+    const before = disk.textsUnder("");
+    await services.run(`idsrg.${name}`, undefined);
+    await settle();
+    expect(screen.errors).toEqual([expect.stringContaining("1-boats.md:11: This is tagged as private.")]);
+    expect([screen.errors.join().includes("SECRET"), disk.textsUnder("")]).toEqual([false, before]);
+  },
+);
 
 it("an export that fills the disk leaves the file that it was to replace, and says what to do", async () => {
   const { disk, filesWith } = await start({ files: { "/reader/a.html": "The whole of the earlier export" } });
@@ -208,15 +211,6 @@ it("an export that fills the disk leaves the file that it was to replace, and sa
     /no disk space left for .*a\.html\. Free some space/,
   );
   expect([filesWith("whole of the earlier", "/reader"), filesWith("The new", "/reader")]).toEqual([["a.html"], []]);
-});
-
-it("an export heeds a tag that only a backup of the season's file still has", async () => {
-  const { entry } = await start({ files: { [`${sessionFile}.orig`]: "The SECRET rent has doubled. #private\n" } });
-  const uri = uriOf("/reader/a.html");
-  const render = () => [{ uri, content: "<p>The SECRET rent has doubled.</p>" }];
-  await expect(
-    saveExport({ name: "a", filters: {}, isPersonal: false, to: uri, render, check: () => seasonCheck(entry) }),
-  ).rejects.toThrow(".md.orig:1: Text that is marked as private");
 });
 
 describe("a private session is not exported", () => {
@@ -269,7 +263,7 @@ it("an assistant gets no paper without trust", async () => {
 
 it("new text is not published without consent", async () => {
   await openClub();
-  const lists = { published: [], withheld: [], warnings: [], rangeOffers: [], unseen: [{ place: "", lines: ["New"] }] };
+  const lists = { published: [], withheld: [], warnings: [], unseen: [{ place: "", lines: ["New"] }] };
   expect(await confirmContents({ ...lists, audience: "public", hasOwnCode: false, write: async () => "" }, true)).toBe(
     false,
   );

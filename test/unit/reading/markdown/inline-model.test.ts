@@ -1,9 +1,10 @@
 import { expect, it } from "vitest";
 import { readInlines, readLinks, shownWords, writeLink } from "../../../../src/reading/markdown/inline-model";
 import { sliceOf } from "../../../../src/reading/markdown/spans";
-import { withoutPrivateParts } from "../../../../src/reading/publishing/private-fields";
-import { privateLinkKeys } from "../../../../src/reading/publishing/private-links";
+import { passesGate } from "../../../../src/reading/publishing/gate";
 import { publicPart } from "../../../../src/reading/publishing/location";
+import { withoutPrivateParts } from "../../../../src/site/compat/private-fields";
+import { privateLinkKeys } from "../../../../src/site/compat/private-links";
 
 it.each([
   ["a [![b](c(1).png)](d 'e') f", ["link [![b](c(1).png)](d 'e')", "picture ![b](c(1).png)"]],
@@ -42,7 +43,7 @@ it.each([
   "$5 for [a](#qq-outage), or 6$",
   "```page\n[a](#qq-outage)\n```",
   "[qq &amp; outage](#qq-outage)",
-])("keeps a private heading's words out of %j", (text) =>
+])("the move takes a private heading's words out of %j", (text) =>
   expect(withoutPrivateParts(`${text}\n\n## qq outage #private\n`)).not.toContain("qq"),
 );
 
@@ -52,9 +53,16 @@ it.each([
   "|a|b|\n|-|-|\n|x|`ls | wc` <!-- qq --> or `c`|",
   "|a|b|\n|-|-|\n|`ls | wc` %%qq `c` qq%%|",
   "[[a#^n-1|qq [3] x]] $`a %% b`$",
-])("withholds only the private words of %j", (text) =>
+])("the move takes only the private words of %j", (text) =>
   expect(withoutPrivateParts(`${text}\n\n## zz\n`).match(/qq|zz/g)).toEqual(["zz"]),
 );
+
+it.each([
+  ["|a|b|\n|-|-|\n|x|`ls | wc` <!-- qq --> or `c`|", false],
+  ["|a|b|\n|-|-|\n|`ls | wc` %%qq `c` qq%%|", false],
+  ["A \\` tick %%qq%% and a ` tick", false],
+  ["$`a %% b`$ and `<!-- c -->`", true],
+])("the gate tells a comment from code in %j", (text, passes) => expect(passesGate(text)).toBe(passes));
 
 it.each([
   "![](banner (1).png)",
@@ -62,7 +70,7 @@ it.each([
   "![$5](a$.png)",
   "![a](b.png){width=50%}<br>",
   '<p align="center"><a href="https://a.example/"><img src="a"></a></p>',
-])("withholds a file that is tagged below the banner %j", (banner) =>
+])("the move takes all of a file that is tagged below the banner %j", (banner) =>
   expect(withoutPrivateParts(`${banner}\n\n#private\n\nA\n\n## B\n\nC`)).toBe(""),
 );
 

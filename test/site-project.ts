@@ -12,13 +12,16 @@ id: spring
 title: Spring papers
 site: https://club.example/papers
 ask: https://github.com/club/papers
-where: Room 4 and https://calls.example/room/SECRETROOM
+where: Room 4
+call: https://calls.example/room/SECRETROOM or https://uni.zoom.us/j/123456789?pwd=SECRETZOOM, passcode SECRETCODE
 ${more}${more.includes("audience:") ? "" : "audience: internal\n"}---
-Join at [Zoom](https://uni.zoom.us/j/123456789?pwd=SECRETZOOM). Passcode: SECRETCODE
 `;
 
 const files = (): Readonly<Record<string, string>> => ({
   "sessions/spring/season.md": seasonText(),
+  "sessions/spring/members-only/season.md": "The keeper's name is SECRETMOVED.\n",
+  "sessions/spring/members-only/1-consensus.md":
+    "<!-- SECRETCOMMENT -->\n\n## Call\n\nWe meet at https://calls.example/room/SECRETROOM.\n",
   "sessions/spring/1-consensus.md": `---
 id: consensus
 number: 1
@@ -29,13 +32,9 @@ readings:
 ---
 ## Plan
 
-Bring a lighthouse keeper's questions. <img src=x onerror=alert(2)> <!-- SECRETCOMMENT -->
+Bring a lighthouse keeper's questions. <img src=x onerror=alert(2)>
 
 Then [run our commit protocol](lab:ours), as [last time](session:clocks#recap).
-
-## Call
-
-We meet at https://calls.example/room/SECRETROOM.
 `,
   "sessions/spring/2-clocks.md": `---
 id: clocks

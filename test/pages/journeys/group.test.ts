@@ -26,7 +26,7 @@ const privateRemark = "I only skimmed the proof.";
 const files = {
   "page.md": groupPage,
   "sessions/spring/season.md":
-    "---\nid: spring\ntitle: Spring\nlogo: s1/board.svg\nsite: https://club.example/\nwhere: https://calls.example/42\n---\n",
+    "---\nid: spring\ntitle: Spring\nlogo: s1/board.svg\nsite: https://club.example/\ncall: https://calls.example/42\n---\n",
   [sessionFile]:
     "---\nid: s1\nnumber: 1\ntitle: Understandable consensus\nmeeting: 2099-05-01\nreadings:\n" +
     "  - { id: raft, role: primary, kind: paper, title: In Search of an Understandable Consensus Algorithm, authors: [] }\n" +

@@ -123,7 +123,7 @@ test("a member prepares for the next meeting, and attends it", async () => {
     );
     expect(await accessibilityOf(page)).toEqual([]);
     const next = page.locator(".site-next:visible");
-    expect(await next.textContent()).toMatch(/^Next meeting.*Room 4 \(call link not published\)/);
+    expect(await next.textContent()).toMatch(/^Next meeting.*Room 4(?!.*SECRET)/);
     expect(await page.locator(".site-schedule [aria-current] h3").textContent()).toMatch(/^Consensus.* Next$/);
     await takePicture(page, "site-home");
     await next.getByRole("link", { name: "Prepare for the meeting" }).click();

@@ -87,14 +87,21 @@ const publicWordsIn = (...texts: readonly string[]): readonly string[] =>
 type Files = ReturnType<typeof write>;
 
 /** A session's prose must be there only once it `hasMoved`. A note with any mark stays behind whole. */
-function expectOutputs(written: Season, { title, notes: notesText, plainNote, ...files }: Files, hasMoved: boolean): void {
+function expectOutputs(
+  written: Season,
+  { title, notes: notesText, plainNote, ...files }: Files,
+  hasMoved: boolean,
+): void {
   const [text, minutes] = hasMoved ? [files.text, files.minutes] : ["", ""];
   const own = written.sessions[0]!;
   const season = publicSeason(written);
   const session = publicSession(own);
   const all = [notesText, plainNote].flatMap((each) => readNotes(each, "", own).notes);
   const { notes } = selectNotes(all, textAround(own, written)).paper;
-  const sharedNotes = [plainNote, ...all.filter(({ id }) => notes.some((each) => each.id === id)).map(({ body }) => body)];
+  const sharedNotes = [
+    plainNote,
+    ...all.filter(({ id }) => notes.some((each) => each.id === id)).map(({ body }) => body),
+  ];
   const options = { content: { session: "s1", readings: [], pictures: [], notes }, locale: "en-GB" };
   const agenda = agendaOf(season, session, registry, true);
   const recap = recapOf([], agenda.minuted, (id) => agenda.minutes[id] ?? noMinutes);
@@ -164,7 +171,11 @@ it("exports, the brief and the meeting get no private word, and after the move e
     fc.property(shapes, fc.integer({ min: 1, max: 4 }), async (shape, wordsPerLine) => {
       await expectStoppedThenMoved(write(shape, new Writer(wordsPerLine), 1));
       const files = write(shape, new Writer(Infinity), 1);
-      await expectStoppedThenMoved({ ...files, source: await formatted(files.source), notes: await formatted(files.notes) });
+      await expectStoppedThenMoved({
+        ...files,
+        source: await formatted(files.source),
+        notes: await formatted(files.notes),
+      });
     }),
     { numRuns },
   ));

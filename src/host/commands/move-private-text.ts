@@ -18,7 +18,7 @@ const describe = (moved: readonly MovedText[]): string =>
     )
     .join("\n");
 
-/** Returns whether any text has moved, and has stayed moved. */
+/** Returns false if the organiser has undone the move. */
 export async function moveFromSeasons({ library }: Services, folders: readonly vscode.Uri[]): Promise<boolean> {
   if (!lazy.publishing || folders.some(({ scheme }) => scheme !== "file"))
     throw new Error(
@@ -32,7 +32,7 @@ export async function moveFromSeasons({ library }: Services, folders: readonly v
   const results = new Map<string, readonly MovedText[]>();
   for (const { fsPath } of folders) results.set(fsPath, await movePrivateText(fsPath));
   const moved = [...results.values()].flat();
-  if (moved.length === 0) return false;
+  if (moved.length === 0) return true;
   await library.refresh();
   const text = describe(moved);
   await showReadonlyDocument(`${hashText(text)}/moved-text.txt`, text);
@@ -57,10 +57,8 @@ export async function moveFromSeasons({ library }: Services, folders: readonly v
 export async function movePrivateText(services: Services, subject: unknown): Promise<void> {
   const own = (await services.library.catalogue()).filter(({ origin }) => origin === "workspace");
   const seasons = own.filter(({ folder }) => !(subject instanceof vscode.Uri) || folder === String(subject));
-  await moveFromSeasons(
-    services,
-    seasons.map(({ folder }) => vscode.Uri.parse(folder, true)),
-  );
+  const folders = seasons.map(({ folder }) => vscode.Uri.parse(folder, true));
+  if (!(await moveFromSeasons(services, folders))) return;
   // What is left needs its author's judgement.
   const [first] = (await services.library.catalogue())
     .filter(({ folder }) => seasons.some((each) => each.folder === folder))

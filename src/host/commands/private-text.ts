@@ -72,7 +72,10 @@ function withoutRange(text: string, { start, end }: vscode.Range): string {
   const last = end.character === 0 && end.line > start.line ? end.line - 1 : end.line;
   const after = last === end.line ? (lines[last] ?? "").slice(end.character) : "";
   const before = (lines[start.line] ?? "").slice(0, start.character);
-  const rest = (/^\s|^$/.test(after) ? before.trimEnd() : before) + after;
+  const rest =
+    /^\s*$|\s$/.test(before) && after.trim() !== ""
+      ? before + after.trimStart()
+      : (after === "" ? before.trimEnd() : before) + after;
   if (/^[\s>]*(?:[-*+]|\d+[.)]|#+)?\s*$/.test(rest)) return withoutLines(text, { start: start.line, end: last + 1 });
   return lines.toSpliced(start.line, last + 1 - start.line, rest).join("\n");
 }
@@ -119,9 +122,15 @@ export async function makeSelectionPrivate(services: Services): Promise<void> {
   if (!editor || !(mayBeSession(editor.document.uri) || holdsNotes(services, editor.document)))
     throw new Error(vscode.l10n.t("Select some text in a session's or a notes file's Markdown first."));
   const { document, selections } = editor;
-  const ranges = selections.map((selection) =>
-    selection.isEmpty ? document.lineAt(selection.start).range : selection,
-  );
+  // A line goes once, however many cursors it has.
+  const cursorLines = new Set(selections.flatMap(({ isEmpty, start }) => (isEmpty ? start.line : [])));
+  const selected = selections.filter(({ isEmpty }) => !isEmpty);
+  const isSelected = (line: number): boolean =>
+    selected.some(({ start, end }) => start.line <= line && line <= end.line);
+  const ranges = [
+    ...selected,
+    ...[...cursorLines].flatMap((line) => (isSelected(line) ? [] : document.lineAt(line).range)),
+  ];
   if (mayBeSession(document.uri)) return moveSelection(services, document, ranges);
   // A label's line must end in its note's id.
   const ends = ranges.flatMap(({ start, end }) =>

@@ -24,7 +24,7 @@ interface Passage extends Place {
   readonly lines: readonly string[];
 }
 
-const header = /^<!-- moved (\{.*\}) -->$/;
+const header = /^<!-- moved (\{.*\}) -->$/s;
 
 const isAnchor = (value: unknown): value is Anchor =>
   Array.isArray(value) && typeof value[0] === "string" && typeof value[1] === "number";

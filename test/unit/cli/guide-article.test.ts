@@ -16,7 +16,10 @@ it.each([
 ])("stops at %s with its file and line, and after the move prints the rest", async (_, text, reason, line = 12) => {
   const folder = clubFolder({ "1-a.md": session(1, `PLAIN\n\n${text}`) });
   const proofs = join(folder, "proofs");
-  for (const stopped of [await article(folder), await runCapturing("guide", join(folder, "1-a.md"), "--proofs", proofs)]) {
+  for (const stopped of [
+    await article(folder),
+    await runCapturing("guide", join(folder, "1-a.md"), "--proofs", proofs),
+  ]) {
     expect(stopped).toEqual({ code: 2, text: expect.stringContaining(`1-a.md:${line}: ${reason}`) });
     expect([stopped.text.match(/SECRET|PLAIN/), existsSync(proofs)]).toEqual([null, false]);
   }
@@ -26,7 +29,10 @@ it.each([
 });
 
 it("prints an internal season's minutes", async () => {
-  const folder = clubFolder({ "season.md": season("audience: internal"), "1-a.md": session(1, "## Minutes\n\nAgreed") });
+  const folder = clubFolder({
+    "season.md": season("audience: internal"),
+    "1-a.md": session(1, "## Minutes\n\nAgreed"),
+  });
   expect(await article(folder)).toEqual({ code: 0, text: expect.stringContaining("Agreed") });
 });
 

@@ -21,15 +21,14 @@ vi.mock("vscode", async () => ({
   McpStdioServerDefinition: Object,
 }));
 vi.mock("../../../src/site/publishing", () => ({
-  prepareSite: async ({ audience, out }: PublishRequest) =>
-({
-          audience,
-          published: ["The schedule"],
-          withheld: [],
-          warnings: [],
-          unseen: site.unseen,
-          write: async () => Object.assign(site, { out }).written.push(audience),
-        }),
+  prepareSite: async ({ audience, out }: PublishRequest) => ({
+    audience,
+    published: ["The schedule"],
+    withheld: [],
+    warnings: [],
+    unseen: site.unseen,
+    write: async () => Object.assign(site, { out }).written.push(audience),
+  }),
   objectionToPages: async () => undefined,
   keepOutOfGit: async () => [],
   workflowPath: "site.yml",

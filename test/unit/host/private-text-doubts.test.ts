@@ -37,7 +37,8 @@ async function openSeason(body: string, ...answers: string[]) {
   const { path } = Uri.file(folder);
   const copy = (): void => {
     machine.disk.removeFolder(path);
-    for (const [name, text] of Object.entries(textsUnder(folder))) machine.disk.put(`${path}/${name}`, text, "unnoticed");
+    for (const [name, text] of Object.entries(textsUnder(folder)))
+      machine.disk.put(`${path}/${name}`, text, "unnoticed");
   };
   copy();
   const services = await machine.open(Uri.file(root).path);
@@ -48,7 +49,8 @@ async function openSeason(body: string, ...answers: string[]) {
     if (kind === "error") expect.soft(title).toBe("");
     if (kind === "input") return "site";
     if (kind === "notification") return undefined;
-    if (!labels.some((label) => /^(?:Make private|This is public|Keep)$/.test(label))) return labels.find((label) => /^(?:Publish|Write)/.test(label));
+    if (!labels.some((label) => /^(?:Make private|This is public|Keep)$/.test(label)))
+      return labels.find((label) => /^(?:Publish|Write)/.test(label));
     dialogs.push({ title, detail, labels: labels.filter(Boolean) });
     return answers.shift();
   };
@@ -58,7 +60,13 @@ async function openSeason(body: string, ...answers: string[]) {
     files: () => textsUnder(folder),
     ownBody: async () => (await services.library.session("club/s1"))!.session.body.trim(),
     wordsOnSite: (): readonly string[] =>
-      [...new Set(Object.entries(textsUnder(root)).flatMap(([name, text]) => (name.startsWith("site/") && text.match(/SECRET|PLAIN\d/g)) || []))].toSorted(),
+      [
+        ...new Set(
+          Object.entries(textsUnder(root)).flatMap(
+            ([name, text]) => (name.startsWith("site/") && text.match(/SECRET|PLAIN\d/g)) || [],
+          ),
+        ),
+      ].toSorted(),
   };
 }
 
@@ -128,4 +136,3 @@ describe("Move Private Text", () => {
     ]);
   });
 });
-

@@ -18,7 +18,11 @@ vi.mock("vscode", async () => ({ ...(await import("../../stand-in/vscode")), Pos
 
 type Place = InstanceType<typeof Position>;
 
-const rangeOf = (start: Place, end: Place) => ({ start, end, isEmpty: String(Object.values(start)) === String(Object.values(end)) });
+const rangeOf = (start: Place, end: Place) => ({
+  start,
+  end,
+  isEmpty: String(Object.values(start)) === String(Object.values(end)),
+});
 
 /** Shows a file with unsaved text, in which each selection stands between « and ». */
 function showEditor(path: string, marked: string) {
@@ -36,7 +40,11 @@ function showEditor(path: string, marked: string) {
     lineAt: (at: number | Place) => {
       const lineNumber = typeof at === "number" ? at : at.line;
       const line = text.split(/\r?\n/)[lineNumber]!;
-      return { lineNumber, text: line, range: rangeOf(new Position(lineNumber, 0), new Position(lineNumber, line.length)) };
+      return {
+        lineNumber,
+        text: line,
+        range: rangeOf(new Position(lineNumber, 0), new Position(lineNumber, line.length)),
+      };
     },
   };
   const editor = {
@@ -115,7 +123,10 @@ describe("in a session, Make Selection Private", () => {
       expect(read("/club/sessions/spring/members-only/.gitignore")).toMatch(/^\*$/m);
       const own = await session();
       expect(own.body.trim()).toBe(marked.replaceAll(/[«»]/g, "").trim());
-      expect([own.doubts, JSON.stringify(publicSession(own))]).toEqual([undefined, expect.not.stringContaining("SECRET")]);
+      expect([own.doubts, JSON.stringify(publicSession(own))]).toEqual([
+        undefined,
+        expect.not.stringContaining("SECRET"),
+      ]);
     },
   );
 

@@ -189,7 +189,10 @@ describe("the group's folder takes no", () => {
 it.each(["exportSession", "addToCalendar", "exportCalendar", "exportPage"])(
   "%s stops at private text, with its file and line, and quotes nothing",
   async (name) => {
-    const { services, screen, disk, settle } = await openClub({ files: withPrivateText, user: ({ choices }) => choices[0] });
+    const { services, screen, disk, settle } = await openClub({
+      files: withPrivateText,
+      user: ({ choices }) => choices[0],
+    });
     await openBoats(services);
     await settle();
     const before = disk.textsUnder("");

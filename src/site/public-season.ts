@@ -90,7 +90,11 @@ export async function publishableSeason(
       note.citation?.quotation,
     ].some((text = "") => hasCall(text)) && passesGate(note.body, source.rules);
   const notes = await readSeasonNotes(source, season, guides, registry, { isWithheld, isPublished }, isFit, closed);
-  const contents = await readFolderContents(folder, isShipped ? "" : JSON.stringify([own, pages]), cleanPdf);
+  // Reading a paper takes time, which is wasted if the season withholds its PDFs.
+  const wanted = JSON.stringify([own, pages], (key, value: unknown) =>
+    key === "file" && !mayPublish(own, "pdfs") ? "" : value,
+  );
+  const contents = await readFolderContents(folder, isShipped ? "" : wanted, cleanPdf);
   const files = new SeasonFiles({ folder, path, season, pages, folderRefusal: refusal, contents });
   const about = `${ownText}\n\n${files.about()}`.trim();
   const material = (): Disclosure =>

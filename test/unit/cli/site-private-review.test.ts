@@ -10,14 +10,15 @@ afterEach(() => void vi.restoreAllMocks());
 
 /** Runs the command with `typed` as its whole input. */
 async function publish(site: ReturnType<typeof website>, typed: string, isTTY: boolean) {
-  const output = Object.assign(new PassThrough(), { isTTY });
+  let shown = "";
+  const output = Object.assign(new PassThrough(), { isTTY }).on("data", (chunk) => (shown += String(chunk)));
   vi.spyOn(process, "stdin", "get").mockReturnValue(Object.assign(new PassThrough().end(typed), { isTTY }) as never);
   vi.spyOn(process, "stdout", "get").mockReturnValue(output as never);
   vi.spyOn(console, "log").mockImplementation((line: string) => void output.write(`${line}\n`));
   vi.spyOn(publishing, "prepareSite").mockResolvedValue(await site.prepare());
   const code = await siteCommand({ out: site.out }, [site.folder]);
   vi.restoreAllMocks();
-  return { code, isWritten: existsSync(site.out), shown: String(output.read()) };
+  return { code, isWritten: existsSync(site.out), shown };
 }
 
 it.each([

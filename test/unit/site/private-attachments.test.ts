@@ -6,6 +6,7 @@ import { describe, expect, it } from "vitest";
 import { prepareSite } from "../../../src/site/publish";
 import { installationIn } from "../../installation";
 import { reading, season, session } from "./club-folder";
+import { secret } from "./remarks-folder";
 import { website } from "./website";
 
 const call = "Join at https://uni.zoom.us/j/123456789";
@@ -187,8 +188,7 @@ describe.each(["public", "internal"])("on a site that is %s", (audience) => {
 
 describe("what is derived from a members-only paper", () => {
   const paper = "../../papers/members-only/a.pdf";
-  const remarks =
-    "## The paper in brief\n\nA SECRET summary.\n\n## Remarks\n\n> the SECRET design of it\n\n### Why so?\n\nBecause.\n";
+  const remarks = `## In brief\n\nA SECRET summary.\n\n## Introduction\n\n${secret}`;
   const onTides = (fields: string): string => reading("tides", `title: On Tides and Harbours, ${fields}`);
   const note = (text: string) => ({ "../../notes/club/1-a.bo.md": text });
   const citing = "## Note ^n-a\n\n> SECRET\n>\n> — tides, p. 1\n\nWell put.";
@@ -303,7 +303,7 @@ describe("a reading's id", () => {
   it.each([
     ["zqacme-outage", "Outage postmortem", ""],
     ["zqacme", "An outage", ""],
-    ["zqacme-outage", "Outage postmortem", "See [the report](paper:zqacme-outage)."],
+    ["zqacme-outage", "Outage postmortem", "See [the report](reading:zqacme-outage)."],
   ])("stops publishing if it is %s and the title has become “%s”", async (id, title, text) => {
     const site = listing(id, title, text);
     await expect(site.prepare()).rejects.toThrow(/1-a\.md:8: This reading's id(?![^]*zqacme)/);

@@ -1,5 +1,5 @@
-// A reading's id is made from its first title and outlives it, and the website shows it in links and data files. Members'
-// notes and shared links depend on the id, so only the organiser can decide to change it.
+// A reading's id is made from its first title and outlives it, and the website shows it in links and data files.
+// Members' notes and shared links depend on the id, so only the organiser can decide to change it.
 import { join } from "node:path";
 import { foldedWords, foldText } from "../base/text";
 import type { Reading, Session } from "../reading/model/session";

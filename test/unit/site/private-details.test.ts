@@ -263,7 +263,7 @@ it.each(["import", "publication"])("moves an existing season once, at its next %
 it("moves nothing while a file is unsaved, or is not UTF-8", async () => {
   const club = await storedWhole();
   const before = club.committed();
-  expect((await keepOutOfGit([club.folder], [join(club.folder, "season.md")])).join()).toContain("1-leases.md");
+  expect(await keepOutOfGit([club.folder], [join(club.folder, "season.md")])).toEqual([]);
   expect(club.committed()).toBe(before);
   club.write("1-leases.md", Buffer.concat([Buffer.from(club.read("1-leases.md")), Buffer.of(0xe9)]));
   await expect(keepOutOfGit([club.folder])).rejects.toThrow(/1-leases.md.*UTF-8/);

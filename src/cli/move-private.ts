@@ -10,10 +10,10 @@ export async function moveCommand(
 ): Promise<number> {
   if (folders.length === 0) throw new UsageError("Name the season's folder, such as sessions/spring-2027.");
   if (options["dry-run"]) throw new UsageError("A move has no dry run. To put the text back, use --undo-move.");
-  const { movePrivateText, recordAudience, undoMove } = await import("../site/publishing");
+  const { movePrivateText, recordAudience, undoMove, withBorrowedGuides } = await import("../site/publishing");
   // The audience decides whether the minutes move.
   if (audience) await recordAudience(folders, audience);
-  for (const folder of folders) {
+  for (const folder of options["undo-move"] ? folders : await withBorrowedGuides(folders)) {
     if (options["undo-move"]) {
       undoMove(folder);
       console.log(`The text is back in the files of ${folder}.`);
@@ -26,7 +26,7 @@ export async function moveCommand(
       moved.length === 0
         ? `${folder} has nothing to move.`
         : `The text is now in ${folder}/members-only. Git ignores that folder, so back it up, and give co-organisers a copy.\n` +
-            "Publish again without --move-private, or put the text back with --undo-move.",
+            `Publish again without --move-private, or put the text back with “idsrg site ${folder} --undo-move”.`,
     );
   }
   return 0;

@@ -3,6 +3,6 @@ export { type PreviewServer, serveFile, startPreviewServer } from "./preview-ser
 export { type PreparedSite, prepareSite, type PublishRequest } from "./publish";
 export { recordAudience } from "./record-audience";
 export { keepOutOfGit } from "./repository";
-export { type MovedText, movePrivateText, undoMove } from "./compat/move-private-text";
+export { type MovedText, movePrivateText, undoMove, withBorrowedGuides } from "./compat/move-private-text";
 export type { Doubt } from "./doubts";
 export { objectionToPages, workflowPath, writeWorkflow } from "./workflow";

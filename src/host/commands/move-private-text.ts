@@ -28,9 +28,10 @@ export async function moveFromSeasons({ library }: Services, folders: readonly v
     ({ isDirty, uri }) => isDirty && folders.some((folder) => contains(folder, uri)),
   );
   if (unsaved) throw new Error(vscode.l10n.t("Save {0}, and try again.", vscode.workspace.asRelativePath(unsaved.uri)));
-  const { movePrivateText, undoMove } = await lazy.publishing();
+  const { movePrivateText, undoMove, withBorrowedGuides } = await lazy.publishing();
   const results = new Map<string, readonly MovedText[]>();
-  for (const { fsPath } of folders) results.set(fsPath, await movePrivateText(fsPath));
+  for (const folder of await withBorrowedGuides(folders.map(({ fsPath }) => fsPath)))
+    results.set(folder, await movePrivateText(folder));
   const moved = [...results.values()].flat();
   if (moved.length === 0) return true;
   await library.refresh();

@@ -1,4 +1,5 @@
 // The gate at every way out. A text passes whole or not at all, so a mark only has to be noticed, not measured.
+import { decodeHTML } from "entities";
 import { lettersAndDigits } from "../../base/text";
 import { allBlocks, linesOfBlock, readIntendedBlocks, splitIntoLines } from "../markdown/block-model";
 import { findFrontMatter } from "../markdown/front-matter";
@@ -105,7 +106,7 @@ function doubtAbout({ text, prose, place, isAnswered }: Line, rules: GateRules):
   if (place === "location") return undefined;
   if (hasCall(text)) return "call";
   if (taggedLines?.has(lettersAndDigits(text))) return "repeat";
-  if (withholdsMinutes && place === "text" && looksLikeMinutes(prose)) return "minutes";
+  if (withholdsMinutes && place === "text" && looksLikeMinutes(decodeHTML(prose))) return "minutes";
   return contacts && findContactDetails(prose).some((each) => !contacts.includes(each)) ? "contact" : undefined;
 }
 

@@ -24,6 +24,7 @@ import { isRemarksFile } from "../../reading/session/remarks-file";
 import type { SessionFile } from "../../reading/session/session-file";
 import { asPrivateFile, withCallApart } from "../doubts";
 import { listFilesUnder, readTextSync } from "../files";
+import { attachedGuideFolders } from "../guide-folders";
 import { importedLineTest } from "../imported-lines";
 import { notesBehindMinutes } from "../published-note-files";
 import { createLabRegistry, shippedLabs } from "../read-labs";
@@ -229,6 +230,13 @@ export async function movePrivateText(folder: string, now = Date.now()): Promise
     ...changes,
   ]);
   return move.moved;
+}
+
+/** Returns some seasons' folders, with those of the guides that their website would publish. */
+export async function withBorrowedGuides(folders: readonly string[]): Promise<readonly string[]> {
+  const registry = createLabRegistry(shippedLabs);
+  const seasons = await Promise.all(folders.map((folder) => readSeasonFolder(folder, registry)));
+  return [...folders, ...(await attachedGuideFolders(folders, seasons, registry))];
 }
 
 /** Throws, and changes nothing, if any of the files has been edited since the move. */

@@ -10,6 +10,7 @@ import { prepareSite } from "../../../src/site/publishing";
 import { projectRoot } from "../../editor/paths";
 import { ferryDrawing, ferryFolderGuide, sessionOnFerry } from "../../papers/ferry-folder";
 import { siteProject } from "../../site-project";
+import { moveLosingNothing } from "./publishable";
 
 const { root, out, write } = siteProject();
 const read = (path: string): string => readFileSync(join(out, path), "utf8");
@@ -41,6 +42,10 @@ const lab = "sessions/percolator/percolator.lab.ts";
 write(lab, readFileSync(join(root, lab), "utf8").replace("lock.start <= ts", "lock.start > ts"));
 
 it("publishes the borrowed guides, and runs their simulations only when asked", async () => {
+  await expect(prepareSite(request)).rejects.toThrow(/1\.md:\d+: [^]*guide\.md:\d+: This looks like a call/);
+  await moveLosingNothing(request.folders[0]!);
+  await expect(prepareSite(request)).rejects.toThrow(/guide\.md:\d+: This looks like a call/);
+  await moveLosingNothing(join(root, "sessions/ferry"));
   const unasked = await prepareSite(request);
   expect(unasked.withheld.join()).toContain("add --run-simulations");
   expect(unasked.warnings.join()).not.toContain("violates");
@@ -70,7 +75,11 @@ it("publishes a guide that has private text from the terminal, whose bundles sha
   const guide = "sessions/percolator/guide.md";
   write(guide, `${readFileSync(join(root, guide), "utf8")}\nOur SECRETINDEX is slower. #private\n`);
   const args = ["site", ...request.folders, "--out", join(root, "terminal"), "--audience", "public"];
-  execFileSync(process.execPath, [join(projectRoot, "dist/cli.js"), ...args], { stdio: "ignore" });
+  const run = (...words: string[]) =>
+    execFileSync(process.execPath, [join(projectRoot, "dist/cli.js"), ...words], { stdio: "pipe" });
+  expect(() => run(...args)).toThrow(/guide\.md:\d+: This is tagged/);
+  run("site", ...request.folders, "--move-private");
+  run(...args);
   expect(readFileSync(join(root, "terminal/guides/percolator/percolator.html"), "utf8")).not.toContain("SECRET");
 }, 120_000);
 

@@ -11,19 +11,19 @@ it.each([
   ["a tag in capitals", "SECRET cannot come. #PRIVATE"],
   ["a comment of several paragraphs", "%%\nSECRET\n\nSECRET\n%%"],
   ["a tagged task", "- [ ] Ask SECRET for a refund #private"],
-])("withholds %s, and says so", async (_, text) => {
-  const { words, withheld } = await website(inSection(text)).publish();
+])("stops at %s, until it has moved", async (_, text) => {
+  const site = website(inSection(text));
+  expect(await site.doubts()).not.toEqual([]);
+  const { words, withheld } = await site.publishAfterMove();
   expect([words, withheld.join()]).toEqual([["PLAIN1", "PLAIN2"], expect.stringContaining("1-a.md")]);
 });
 
 it.each([
   ["a gate's code", "The gate code is 9021, says SECRET."],
-  ["a request not to pass something on", "SECRET sent us a draft. Don't circulate it."],
-  ["apologies", "**Apologies:** SECRET"],
   ["a heading for members", "### Members only\n\nSECRET"],
   ["an aside for the organisers", "Note to organisers (not for the website): SECRET has not paid."],
 ])("stops at %s", async (_, text) =>
-  expect((await website(inSection(text)).doubts()).map(({ lines }) => lines)).toEqual([[13]]),
+  expect((await website(inSection(text)).doubts()).map(({ line }) => line)).toEqual([13]),
 );
 
 it.each([

@@ -1,10 +1,7 @@
-// What a website keeps of the links to private places, and of the notes that cite them. "qq" is a private word.
+// What the move leaves of the links to private places, and of the notes that cite them. "qq" is a private word.
 import { describe, expect, it } from "vitest";
-import { withoutOtherFilesHeadings } from "../../../src/reading/publishing/heading-links";
-import { withoutPrivateText } from "../../../src/reading/publishing/private-text";
-import { redactSeason } from "../../../src/site/private-text";
-import { clubFolder, type Files, readClub, registry, season, session } from "./club-folder";
-import { publishable } from "./publishable";
+import { clubFolder, type Files, season, session } from "./club-folder";
+import { publishable, publishableAfterMove } from "./publishable";
 
 const target = `## Open sea
 
@@ -22,8 +19,8 @@ The qq harbour master is leaving. ^qq-block
 
 /** Returns the published text of a session that links to another. */
 async function published(text: string, others: Files = { "2-b.md": session(2, target) }): Promise<string | undefined> {
-  const source = await readClub({ "1-a.md": session(1, text), ...others });
-  return redactSeason(source, "public", registry, Date.now()).season.sessions[0]?.body.trim();
+  const { redacted } = await publishableAfterMove(clubFolder({ "1-a.md": session(1, text), ...others }));
+  return redacted.season.sessions[0]?.body.trim();
 }
 
 it.each([
@@ -69,16 +66,6 @@ it.each([
   expect(await published("[See](2-b.md#qq)", { "2-b.md": text })).toBe("[See](2-b.md)"),
 );
 
-it.each([
-  ["[See](#the-tide) how the tide turns. %% qq %%", "[See](#the-tide) how the tide turns."],
-  ["[See](#elsewhere) [[Diary#qq]]", "[See](#elsewhere) [[Diary]]"],
-  ["[[#Open sea]]\r\n\r\n## Open sea\r\n", "[[#Open sea]]\r\n\r\n## Open sea\r\n"],
-  ["[a](saved/https://a.example/b.md#qq)", "[a](saved/https://a.example/b.md)"],
-  ["[a](http://a.example/b.md#c) [a](b.md.pdf#c)", "[a](http://a.example/b.md#c) [a](b.md.pdf#c)"],
-])("without the season's other files, %j is exported as %j", (text, shown) =>
-  expect(withoutOtherFilesHeadings(withoutPrivateText(text))).toBe(shown),
-);
-
 describe("a shared note", () => {
   async function bodiesOf(note: string): Promise<readonly string[]> {
     const { content } = await publishable(
@@ -92,13 +79,13 @@ describe("a shared note", () => {
   }
 
   it.each([
-    ["[see](#qq)", "see"],
-    ["[[#qq]]", "[[section]]"],
-    ["[see](Diary.md#qq)", "[see](Diary.md)"],
-    ["[[Diary#qq|see]]", "[[Diary|see]]"],
-    ["[See](session:s1#open-sea)", "[See](session:s1#open-sea)"],
-  ])("with the link %s is published with %s", async (link, shown) =>
-    expect(await bodiesOf(`**Note** ^n-1\n\nAs in ${link}.\n`)).toEqual([`As in ${shown}.`]),
+    ["[see](#qq)", false],
+    ["[[#qq]]", false],
+    ["[see](Diary.md#qq)", false],
+    ["[[Private/Diary]]", false],
+    ["[See](session:s1#open-sea)", true],
+  ])("with the link %s is published: %s", async (link, isPublished) =>
+    expect(await bodiesOf(`**Note** ^n-1\n\nAs in ${link}.\n`)).toEqual(isPublished ? [`As in ${link}.`] : []),
   );
 
   it.each([

@@ -1,6 +1,6 @@
 // What a website takes for minutes, and how it shows those that it publishes.
 import { describe, expect, it } from "vitest";
-import { holdsMinutes, isMinutesPage, withMinutesFirst } from "../../../src/site/minutes";
+import { holdsMinutes, withMinutesFirst } from "../../../src/site/minutes";
 import { parse, sessionText } from "../reading/session/session-text";
 
 const sessionWith = (body: string) => parse(sessionText({}, body)).session;
@@ -12,14 +12,6 @@ it.each([
   ["## Minutes\n\n## Idea\n\nWords.", false],
   ["## Raft in ten minutes\n\nWords.", false],
 ])("the session %j holds minutes: %s", (body, expected) => expect(holdsMinutes(sessionWith(body))).toBe(expected));
-
-it.each([
-  ["Minutes 2026-10-01.md", "", true],
-  ["meeting_minutes.MD", "", true],
-  ["oct.md", "---\ntitle: Minutes of 1 October\n---\n", true],
-  ["raft-in-ten-minutes.md", "", false],
-  ["rules.md", "---\ntitle: Rules\n---\n", false],
-])("the page %s with %j holds minutes: %s", (name, text, expected) => expect(isMinutesPage(name, text)).toBe(expected));
 
 describe("published minutes", () => {
   const paragraphsOf = (body: string): readonly string[] =>

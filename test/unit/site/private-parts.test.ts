@@ -1,10 +1,11 @@
-// What belongs to private text stays off the website, even if the organiser keeps a link to it.
+// Once a season's private text has moved, what belongs to it stays off the website, even if the organiser keeps a link to it.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { prepareSite } from "../../../src/site/publishing";
 import { installationIn } from "../../installation";
+import { moveLosingNothing } from "./publishable";
 import { website } from "./website";
 
 const head = `---
@@ -32,6 +33,7 @@ async function publish(body: string, others: Readonly<Record<string, string | Ui
     writeFileSync(join(folder, name), content);
   }
   const installation = installationIn(root);
+  await moveLosingNothing(folder);
   const site = await prepareSite({ folders: [folder], out, installation });
   await site.write();
   const paths = readdirSync(out, { recursive: true, encoding: "utf8" }).filter((path) =>
@@ -91,10 +93,10 @@ it("withholds the notes on a private question, on its follow-up and on a private
   expect(words).toEqual(["PLAIN1"]);
 });
 
-it("withholds the notes in a section below a comment that holds the tag", async () => {
+it("withholds the notes of a file with a comment that holds the tag", async () => {
   const notes =
     "# Notes\n\nMine.\n\n<!-- #private -->\n## Ours\n\n**Note** ^n-a\n\nSECRET\n\n**Note** ^n-b\n\nSECRET\n\n## Theirs\n\n**Note** ^n-c\n\nPLAIN1";
-  expect((await publish("", { "../../notes/club/1-a.bo.md": notes })).words).toEqual(["PLAIN1"]);
+  expect((await publish("PLAIN2", { "../../notes/club/1-a.bo.md": notes })).words).toEqual(["PLAIN2"]);
 });
 
 it("withholds a private heading's words from the links in other files", async () => {
@@ -114,26 +116,24 @@ it("withholds a private block's id from the links to it", async () => {
   expect(words).toEqual(["PLAIN1", "PLAIN2"]);
 });
 
-it("says why a private page that is linked to is left out, and warns that a footer's tag covers its file", async () => {
+it("says why a private page that is linked to is left out", async () => {
   const { words, warnings } = await publish("[PLAIN1](page.md) <!-- public -->", {
     "page.md": "SECRET\n\nSECRET\n\n---\n#private\n",
   });
   expect(words).toEqual(["PLAIN1"]);
   expect(warnings).toContain("page.md is left out: it is marked as private");
-  expect(warnings).toContain("page.md:6: The tag here applies to the whole file");
 });
 
 it("publishes a season whose own file has a tagged footer, without that file's text", async () => {
   const season = "---\nid: club\ntitle: PLAIN1\naudience: public\n---\nSECRET\n\n---\n#private\n";
-  const { words, warnings } = await publish("PLAIN2", { "season.md": season });
+  const { words } = await publish("PLAIN2", { "season.md": season });
   expect(words).toEqual(["PLAIN1", "PLAIN2"]);
-  expect(warnings).toContain("season.md:9: The tag here applies to the whole file");
 });
 
 it.each([" ", "\n  "])("withholds a tagged entry that %j separates from another, and says so", async (gap) => {
   const groups = head.replace("Ours }", `Ours },${gap}{ id: h, title: "SECRET #private" }${gap}`);
-  const { words, withheld } = await website("", { "1-a.md": `${groups}PLAIN1` }).publish();
-  expect([words, withheld]).toEqual([["PLAIN1"], ["Private text or comments on 2 lines of 1-a.md"]]);
+  const { words, withheld } = await website("", { "1-a.md": `${groups}PLAIN1` }).publishAfterMove();
+  expect([words, withheld]).toEqual([["PLAIN1"], ["The text in members-only/1-a.md"]]);
 });
 
 it.each([
@@ -147,7 +147,7 @@ it.each([
 ])("leaves out the linked file %s, and says why", async (name, text) => {
   const { words, warnings } = await publish(`[PLAIN1](${encodeURIComponent(name)}) <!-- public -->`, { [name]: text });
   expect(words).toEqual(["PLAIN1"]);
-  expect(warnings).toMatch(/is left out: it (?:is marked as private|holds minutes)/);
+  expect(warnings).toMatch(/is left out: it is marked as private/);
 });
 
 it("withholds a session whose file's name has the tag", async () => {
@@ -172,16 +172,10 @@ it.each([
     /season\.md is marked as private or as a draft/,
   ],
   [
-    "the end of a range that never started",
-    "SECRET\n\n## More\n\n#private/end",
-    {},
-    /1-a\.md:16: This ends a private range/,
-  ],
-  [
     "an error that follows a hundred warnings",
     `${"![a](https://a.example/a.png)\n\n".repeat(100)}[a](lab:none-such)`,
     {},
-    /1-a\.md:212: .*none-such/,
+    /1-a\.md:211: .*none-such/,
   ],
 ])("stops at %s", (_, body, others, message) => expect(publish(body, others)).rejects.toThrow(message));
 

@@ -1,12 +1,13 @@
-// What is removed from a season's files before a website is made of them, and how the organiser is told.
+// What a website omits of a season whose private text has moved, and how the organiser is told.
 import { describe, expect, it } from "vitest";
 import { correctionsFileName } from "../../../src/importer/session-files";
 import type { Audience } from "../../../src/reading/model/session";
-import { type RedactedFolder, redactSeason } from "../../../src/site/private-text";
-import { type Files, readClub, registry, season, session } from "./club-folder";
+import type { RedactedFolder } from "../../../src/site/private-text";
+import { clubFolder, type Files, season, session } from "./club-folder";
+import { publishableAfterMove } from "./publishable";
 
 const redact = async (files: Files, audience: Audience = "internal"): Promise<RedactedFolder> =>
-  redactSeason(await readClub(files), audience, registry, Date.UTC(2027, 0));
+  (await publishableAfterMove(clubFolder(files), audience)).redacted;
 
 const minuted = (number: number): string => session(number, "## Minutes\n\nWe met.");
 const haveMinutes = ({ season: { sessions } }: RedactedFolder): readonly boolean[] =>
@@ -23,7 +24,7 @@ it.each<[Audience, Audience, boolean]>([
 it("an internal site lacks only the minutes of a meeting that has not begun", async () => {
   const redacted = await redact({ "1-a.md": minuted(1), "2-b.md": minuted(2).replace("2020", "2099") }, "internal");
   expect(haveMinutes(redacted)).toEqual([true, false]);
-  expect(redacted.withheld).toEqual(["The minutes of session 2, because its meeting has not begun"]);
+  expect(redacted.withheld).toEqual(["The minutes of session 2, because the meeting has not begun"]);
 });
 
 it("a page is withheld whole if its name or its front matter marks it as private, or if it holds minutes", async () => {
@@ -77,13 +78,10 @@ describe("of an imported schedule", () => {
 });
 
 it.each<[Files, string]>([
-  [{ "1-a.md": session(1, "Words. %% Rent %%") }, "Private text or comments on 1 line of 1-a.md"],
-  [{ "1-a.md": session(1, "Words.\n\n%% Rent\n\nMore.") }, "Private text or comments on 2 lines of 1-a.md"],
-  [{ "remarks/unnamed.md": "Words." }, "All of remarks/unnamed.md"],
-  [{ "rules.md": "Words.\n\n%%\nRent\n  \n%%\n" }, "Private text or comments on 3 lines of rules.md"],
-  [{ "rules.md": "---\nprivate: true\n---\nRent.\n\n#private/end\n" }, "All of rules.md, which is tagged as private"],
-  [{ "rules.md": "---\ntitle: A\n---\nRent.\n\n---\n#private\n" }, "All of rules.md, which is tagged as private"],
-  [{ "season.md": season("", "Rent.\n\n---\n#private\n") }, "Private text or comments on 2 lines of season.md"],
+  [{ "1-a.md": session(1, "Words. %% Rent %%") }, "The text in members-only/1-a.md"],
+  [{ "rules.md": "---\nprivate: true\n---\nRent.\n\n#private/end\n" }, "All of rules.md, which is marked as private"],
+  [{ "rules.md": "---\ntitle: A\n---\nRent.\n\n---\n#private\n" }, "All of rules.md, which is marked as private"],
+  [{ "season.md": season("", "Rent.\n\n---\n#private\n") }, "The text in members-only/season.md"],
 ])("the review of %j lists as withheld: %s", async (files, line) => {
   expect((await redact(files)).withheld).toEqual([line]);
 });

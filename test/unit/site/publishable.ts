@@ -5,7 +5,7 @@ import { dirname, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { decodeText } from "../../../src/reading/decode-text";
 import { DoubtError } from "../../../src/site/doubts";
-import { movePrivateText } from "../../../src/site/publishing";
+import { movePrivateText, recordAudience } from "../../../src/site/publishing";
 import { redactSeason } from "../../../src/site/private-text";
 import { publishableSeason } from "../../../src/site/public-season";
 import { pdfCleaner } from "../../../src/site/published-pdf";
@@ -40,6 +40,13 @@ export async function moveLosingNothing(folder: string, now?: number) {
   const moved = await movePrivateText(folder, now);
   expect([...before.difference(wordsUnder(dirname(folder)))]).toEqual([]);
   return moved;
+}
+
+/** For a season that was written for 0.13. */
+export async function publishableAfterMove(folder: string, audience: "public" | "internal" = "public") {
+  await recordAudience([folder], audience);
+  await moveLosingNothing(folder, Date.UTC(2027, 0));
+  return publishable(folder, audience);
 }
 
 /** Throws at a doubt. `text` is all that a page could show. */

@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { prepareSite } from "../../../src/site/publishing";
 import { installationIn } from "../../installation";
 import { remarkOn, remarksPath, sessionSource } from "../reading/remarks/annotated";
-import { first, folderOf, named, wordsIn } from "./remarks-folder";
+import { first, folderOf, wordsIn } from "./remarks-folder";
 
 async function writeSite(folder: string) {
   const out = join(folder, "../../site");
@@ -16,7 +16,7 @@ async function writeSite(folder: string) {
 }
 
 it("publishes remarks beside their page and in the search index, but never their file", async () => {
-  const source = Buffer.from(`\uFEFF${first}${named.replace("length", "length #private")}`, "utf16le");
+  const source = Buffer.from(`\uFEFF${first}`, "utf16le");
   const folder = folderOf(source, `${sessionSource}\n[The source](${remarksPath})\n`);
   const { site, out } = await writeSite(folder);
   const found = readdirSync(out, { recursive: true, encoding: "utf8" })

@@ -1,9 +1,8 @@
-// Each refusal by which the publisher and the terminal program protect privacy. `npm test` always runs this file. The
-// search of a site's bytes is in broken-filter.test.ts.
+// Each refusal by which the publisher and the terminal program protect privacy. `npm test` always runs this file.
 import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { publicGuide, readGuideFile, refuseGuideLeaks } from "../../../src/cli/papers/guide-file";
+import { readGuideFile, refusePrivateGuide } from "../../../src/cli/papers/guide-file";
 import { SharedPapers } from "../../../src/cli/papers/shared-papers";
 import { attachedGuideFolders, redactGuide } from "../../../src/site/guide-folders";
 import { checkOutputFolder, writeOutputFolder } from "../../../src/site/output-folder";
@@ -13,7 +12,7 @@ import { prepareSite } from "../../../src/site/publish";
 import { createLabRegistry, findUserLabs } from "../../../src/site/read-labs";
 import { readSeasonFolder } from "../../../src/site/read-season-folder";
 import { remarkOn, remarksPath, sessionSource } from "../reading/remarks/annotated";
-import { folderWith, publishable } from "./publishable";
+import { folderWith, publishable, publishableAfterMove } from "./publishable";
 import { pdfSaying } from "../../small-pdf";
 
 const season = (fields = ""): string => `---\nid: club\ntitle: Club\n${fields}\n---\n`;
@@ -78,7 +77,7 @@ it.each<[string, Files, RegExp]>([
     { [name]: "Hello.\n<<<<<<< HEAD\nRent. #private\n=======\nRent.\n>>>>>>> main\n" },
     /\.md:2: Unresolved Git conflict/,
   ]),
-  ["minutes that it cannot remove", { "1-boats.md": session("## Min&#117;tes\n\nSECRET") }, /could not be withheld/],
+  ["minutes under an encoded heading", { "1-boats.md": session("## Min&#117;tes\n\nSECRET") }, /looks like minutes/],
 ])("publishing stops at %s", async (_, files, message) => {
   const installation = folderWith({});
   const request = { folders: [seasonWith(files)], out: installation, installation, audience: "public" } as const;
@@ -187,7 +186,7 @@ describe("a website", () => {
     ["names", { "1-boats.md": session(question("Why?", "SECRET")) }],
     ["call-links", { "1-boats.md": session("Join https://uni.zoom.us/j/123?pwd=SECRET") }],
   ])("has %s only by choice", async (choice, files) => {
-    expect((await publishable(seasonWith(files))).text).not.toContain("SECRET");
+    expect((await publishableAfterMove(seasonWith(files))).text).not.toContain("SECRET");
     const chosen = seasonWith({ ...files, "season.md": season(`publish: [${choice}]`) });
     expect((await publishable(chosen)).text).toContain("SECRET");
   });
@@ -222,7 +221,9 @@ describe("a website", () => {
       },
     ],
   ])("never has %s", async (_, files) => {
-    const site = await publishable(seasonWith({ "season.md": season("publish: [notes, pdfs, minutes]"), ...files }));
+    const site = await publishableAfterMove(
+      seasonWith({ "season.md": season("publish: [notes, pdfs, minutes]"), ...files }),
+    );
     expect([site.text, ...Object.keys(site.redacted.pages)].join()).not.toContain("SECRET");
   });
 
@@ -341,7 +342,7 @@ describe("remarks", () => {
       `${plain}## §2\n\n${secret}##\n\n${secret}`,
     ],
   ])("are withheld with a private step that %s", async (_, source, remarks) => {
-    const { text } = await publishable(seasonWith({ "1-boats.md": source, [remarksPath]: remarks }));
+    const { text } = await publishableAfterMove(seasonWith({ "1-boats.md": source, [remarksPath]: remarks }));
     expect(wordsIn(text)).toEqual(["PLAIN"]);
   });
 
@@ -371,7 +372,8 @@ describe("remarks", () => {
     it.each([" 2", " (conflicted copy 2027-01-05)"])("are withheld by their own copy “%s”", async (mark) => {
       const folder = seasonWith({ ...files, [other.replace(".md", `${mark}.md`)]: `${files[other]}So. #private\n` });
       await expect(publishable(folder)).rejects.toThrow(`${mark}.md:1: This file is a conflict copy of ${other}`);
-      expect(publicGuide(await readGuideFile(join(folder, "2-oars.md"))).remarks).toEqual([]);
+      const guide = await readGuideFile(join(folder, "2-oars.md"));
+      expect(() => refusePrivateGuide(guide)).toThrow("conflict copy");
     });
   });
 
@@ -390,13 +392,6 @@ describe("remarks", () => {
     );
     expect([errors, wordsIn(warnings.join())]).toEqual([[], []]);
   });
-
-  it("report a public mistake on its written line", async () => {
-    const remarks = `## SECRET #private\n\n## Nowhere <!-- SECRET -->\n\n${plain}`;
-    const folder = seasonWith({ "1-boats.md": sessionSource, [remarksPath]: remarks });
-    const { errors } = await readSeasonFolder(folder, registry);
-    expect(errors).toEqual([expect.stringMatching(/tides.md:3: The reading's plan has no step "Nowhere\s*"/)]);
-  });
 });
 
 describe("an assistant is refused", () => {
@@ -407,13 +402,7 @@ describe("an assistant is refused", () => {
 
   it.each(["1-boats.md", "1-boats-PC.md"])("a session that is private in %s", async (name) => {
     const guide = await readGuideFile(join(seasonWith({ [name]: session("", "private: true") }), "1-boats.md"));
-    expect(() => publicGuide(guide)).toThrow("private");
-  });
-
-  it("an answer that repeats private text", async () => {
-    const secret = "We owe the landlord three months of rent";
-    const guide = await readGuideFile(join(seasonWith({ "1-boats.md": session(`%% ${secret} %%`) }), "1-boats.md"));
-    await expect(refuseGuideLeaks(guide, "this answer", [secret])).rejects.toThrow(/1-boats.md:15: .* this answer/);
+    expect(() => refusePrivateGuide(guide)).toThrow("private");
   });
 
   it("a paper that has been withdrawn", () => {

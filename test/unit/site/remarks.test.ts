@@ -1,10 +1,13 @@
 // Nothing private in a file of remarks reaches a website, the proofs or an assistant.
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { publicGuide, readGuideFile } from "../../../src/cli/papers/guide-file";
+import { readGuideFile, refusePrivateGuide } from "../../../src/cli/papers/guide-file";
 import { mergeSeasonCopy } from "../../../src/reading/season/season-copies";
+import { renderRemarks } from "../../../src/reading/remarks/reading-remarks";
+import { readSeasonFolder } from "../../../src/site/read-season-folder";
+import { registry } from "./club-folder";
 import { annotated, remarksPath, sessionSource } from "../reading/remarks/annotated";
-import { publishable } from "./publishable";
+import { publishable, publishableAfterMove } from "./publishable";
 import { first, folderOf, last, named, wordsIn } from "./remarks-folder";
 
 const copyPath = "remarks/tides (Ada's conflicted copy 2027-01-03).md";
@@ -20,14 +23,21 @@ it.each([
   ["a private range", `${first}<!-- private -->\n\n${named}<!-- /private -->\n\n${last}`],
   ["a tag in its heading", `${first}## Leases #private\n\n${named}## Introduction\n\n${last}`],
   ["a private step", `${first}## §2\n\n${named}## Introduction\n\n${last}`, privateStep],
-])("withholds a remark with %s, and shades it for its author", async (_, remarks, session = sessionSource) => {
-  const folder = folderOf(remarks, session);
-  expect(wordsIn((await publishable(folder)).text)).toEqual(["PLAIN1", "PLAIN2"]);
-  const shown = publicGuide(await readGuideFile(join(folder, "1-a.md")));
-  expect(wordsIn(JSON.stringify([shown.remarks, shown.session, shown.problems]))).toEqual(["PLAIN1", "PLAIN2"]);
-  const flagged = annotated(remarks, session).remarks.filter(({ isPrivate }) => isPrivate);
-  expect(flagged.map(({ id }) => id)).toEqual(["secret-words"]);
-});
+])(
+  "stops at a remark with %s, which its author sees shaded once it has moved",
+  async (_, remarks, session = sessionSource) => {
+    const folder = folderOf(remarks, session);
+    const guide = await readGuideFile(join(folder, "1-a.md"));
+    expect(() => refusePrivateGuide(guide)).toThrow(/\.md:\d+: /);
+    await expect(publishable(folder)).rejects.toThrow("whole or not at all");
+    expect(wordsIn((await publishableAfterMove(folder)).text)).toEqual(["PLAIN1", "PLAIN2"]);
+    expect(wordsIn(JSON.stringify(await readGuideFile(join(folder, "1-a.md"))))).toEqual(["PLAIN1", "PLAIN2"]);
+    const { season } = await readSeasonFolder(folder, registry);
+    const own = season.sessions[0]!;
+    const shown = renderRemarks({ season, session: own, reading: own.readings[0]! }, registry).remarks;
+    expect(shown.flatMap(({ id, isPrivate }) => (isPrivate ? id : []))).toEqual(["secret-words"]);
+  },
+);
 
 it.each([
   ["comments", first.replace("PLAIN1", "PLAIN1 <!-- SECRET --> %% SECRET %%"), sessionSource, ["PLAIN1"]],
@@ -37,7 +47,7 @@ it.each([
   ["a private file", `#private\n\n${first}`, sessionSource, []],
   ["a file that no reading names", named, sessionSource.replace(/ +remarks:.*\n/, ""), []],
 ])("withholds %s", async (_, remarks, session, words) => {
-  expect(wordsIn((await publishable(folderOf(remarks, session))).text)).toEqual(words);
+  expect(wordsIn((await publishableAfterMove(folderOf(remarks, session))).text)).toEqual(words);
 });
 
 it("keeps a private cast out of those that a meeting shows", () => {
@@ -53,16 +63,10 @@ it.each([
   ["the section's first cue", `${first}## §2\n\n${tagged}${last}`],
   ["the cue before a section that opens with a note", `${first}${tagged}## §2\n\nTo do.\n\n${last}`],
 ])("keeps a remark with its step if %s is tagged", async (_, remarks) => {
-  const { text, content } = await publishable(folderOf(remarks));
+  const { text, content } = await publishableAfterMove(folderOf(remarks));
   const published = annotated(content.season.sessions[0]!.readings[0]!.remarks!.source!).remarks;
   expect(published.map(({ step }) => step)).toEqual(["read:tides/1", "read:tides/2"]);
   expect(text).not.toContain("SECRET");
-});
-
-it("does not merge a copy that would part a remark from its tag", () => {
-  const original = `${first}A doubt. #private\n`;
-  const copy = original.replace("A doubt", "> [New](lab:none)\n\n> New words\n\n$&");
-  expect(mergeSeasonCopy({ fileName: remarksPath, source: original }, copy)).toBeUndefined();
 });
 
 it("refuses to publish while a conflict copy is more private, and shows an assistant neither", async () => {
@@ -70,16 +74,8 @@ it("refuses to publish while a conflict copy is more private, and shows an assis
     [copyPath]: first + named.replace("length", "length #private"),
   });
   await expect(publishable(folder)).rejects.toThrow(/is a conflict copy of remarks\/tides.md/);
-  expect(publicGuide(await readGuideFile(join(folder, "1-a.md"))).remarks).toEqual([]);
-});
-
-it("keeps a private remark's mistakes from an assistant", async () => {
-  const remarks = first + named.replace("lab:none", "lab:SECRET").replace("length", "length #private");
-  const guide = await readGuideFile(join(folderOf(remarks), "1-a.md"));
-  expect([guide, publicGuide(guide)].map(({ problems }) => wordsIn(JSON.stringify(problems)))).toEqual([
-    ["SECRET"],
-    [],
-  ]);
+  const guide = await readGuideFile(join(folder, "1-a.md"));
+  expect(() => refusePrivateGuide(guide)).toThrow("conflict copy");
 });
 
 it("names the file and the line of a mistake", async () => {

@@ -1,7 +1,7 @@
 // The one test of privacy that `npm test` runs after any edit. Keep it quick.
 import { join } from "node:path";
 import { expect, it } from "vitest";
-import { folderWith, publishable } from "./publishable";
+import { folderWith, publishable, publishableAfterMove } from "./publishable";
 
 it("publishes every public word of a season, and no planted secret", async () => {
   const session = (id: string, fields: string, body: string): string =>
@@ -22,7 +22,8 @@ it("publishes every public word of a season, and no planted secret", async () =>
     "sessions/club/2-b.md": session("b", "tags: [private]\n", "SECRET7"),
     "notes/club/1-a.ada.md": "# Notes\n\n## Note ^n-1\n\nPUBLIC5\n\n## Note ^n-2\n\nSECRET8 #private\n",
   });
-  const { text } = await publishable(join(root, "sessions/club"));
+  await expect(publishable(join(root, "sessions/club"))).rejects.toThrow("whole or not at all");
+  const { text } = await publishableAfterMove(join(root, "sessions/club"));
   const words = new Set(text.match(/(?:public|secret)\d/gi));
   expect([...words].toSorted()).toEqual(["PUBLIC1", "PUBLIC2", "PUBLIC3", "PUBLIC4", "PUBLIC5"]);
 });

@@ -15,6 +15,7 @@ import { prepareSite } from "../../../src/site/publishing";
 import { textsOf } from "../../../src/site/review";
 import { installationIn } from "../../installation";
 import { siteProject } from "../../site-project";
+import { moveLosingNothing } from "./publishable";
 
 /** A word that ends in "qq" is secret, and one that ends in "zz" must be published. */
 const plantedWord = /[a-z]+(?:qq|zz)\b/g;
@@ -153,6 +154,7 @@ function project() {
     const season = readFileSync(join(folder, "season.md"), "utf8");
     if (shape.audience)
       write("sessions/club/season.md", audienceChange({ id: "", title: "" }, shape.audience).change(season));
+    await moveLosingNothing(folder);
     return [page, ...Object.values(files)].join("\n");
   };
   return { out, write, prepare, plant };
@@ -246,14 +248,15 @@ route: [{ watch: paxos/one-leader, title: titlezz, text: lessonzz, result: resul
 });
 
 it("refuses to publish an attached file that repeats withheld text", async () => {
-  const { write, prepare } = project();
+  const { out, write, prepare } = project();
   const secret = "We are going to cancel the contract";
   write(
     "sessions/club/1-a.md",
     `---\nid: a\nnumber: 1\ntitle: A\nwhen: soon\nreadings: []\n---\n[Log](log.txt)\n\n- ${secret} #private\n`,
   );
   write("sessions/club/log.txt", `Ada: ${secret}`);
-  await expect(prepare()).rejects.toThrow(/1-a\.md:10: .* would appear in .*log\.txt/);
+  await moveLosingNothing(join(out, "../sessions/club"));
+  await expect(prepare()).rejects.toThrow(/log\.txt:1: .*private elsewhere/);
 });
 
 it.each([

@@ -12,7 +12,7 @@ import { prepareSite } from "../../../src/site/publishing";
 import { createLabRegistry } from "../../../src/site/read-labs";
 import { readSeasonFolder } from "../../../src/site/read-season-folder";
 import { installationIn } from "../../installation";
-import { folderWith, publishable } from "./publishable";
+import { folderWith, moveLosingNothing, publishableAfterMove } from "./publishable";
 
 const session = (number: number): string => `---
 id: s${number}
@@ -44,6 +44,7 @@ const project = (settings: string, note = asked): string =>
 async function wordsOnSite(root: string): Promise<readonly string[]> {
   const out = join(root, "site");
   const folders = [join(root, "sessions/club")];
+  await moveLosingNothing(folders[0]!);
   await (await prepareSite({ folders, out, installation: installationIn(root) })).write();
   const files = readdirSync(out, { recursive: true, withFileTypes: true }).filter((entry) => entry.isFile());
   const text = files.map(({ parentPath, name }) => readFileSync(join(parentPath, name), "utf8")).join(" ");
@@ -87,7 +88,9 @@ it.each([
   ["[notes]", undefined],
   ["[notes, names]", "ASKER"],
 ])("the agenda of a public site that publishes %s names %s", async (publish, by) => {
-  const { content } = await publishable(join(project(`audience: public\npublish: ${publish}`), "sessions/club"));
+  const { content } = await publishableAfterMove(
+    join(project(`audience: public\npublish: ${publish}`), "sessions/club"),
+  );
   const questions = sharedQuestions(content.notes.get("s1") ?? [], []);
   expect(questions.map((question) => [question.text, question.by])).toEqual([["Why QUESTION?", by]]);
 });

@@ -35,6 +35,11 @@ export function website(body: string, others: Readonly<Record<string, string | U
       const text = paths.flatMap((path) => (statSync(join(out, path)).isFile() ? read(path) : [])).join(" ");
       return { ...site, text, words: [...new Set(text.match(/SECRET|PLAIN\d/g))].toSorted() };
     },
+    /** For a season that was written for 0.13. */
+    async publishAfterMove() {
+      await moveLosingNothing(folder);
+      return this.publish();
+    },
     /** Gives the same answer to every doubt, one at a time, as the editor does. Returns the texts that it showed. */
     async answer(choice: "private" | "public"): Promise<readonly string[]> {
       const answer = (await doubts())[0]?.answers()[choice];

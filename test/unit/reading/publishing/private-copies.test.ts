@@ -3,9 +3,7 @@ import { describe, expect, it } from "vitest";
 import type { Note } from "../../../../src/reading/model/note";
 import type { BorrowedGuide, Session } from "../../../../src/reading/model/session";
 import { newPrivateLineTest, withCoverAsTag } from "../../../../src/reading/publishing/privacy";
-import { publicSource } from "../../../../src/reading/publishing/private-fields";
-import { withoutPrivateText } from "../../../../src/reading/publishing/private-text";
-import { sharesMostLines, withholdsMore } from "../../../../src/reading/publishing/private-versions";
+import { hasNewMarks, sharesMostLines } from "../../../../src/reading/publishing/versions";
 import { publicNotes } from "../../../../src/reading/publishing/public-notes";
 import {
   goneFrom,
@@ -14,12 +12,16 @@ import {
   textAround,
   withheldTest,
 } from "../../../../src/reading/publishing/withheld-passages";
-import { parse, sessionText } from "../session/session-text";
-import { lines } from "./public-words";
+import { readSeason } from "../../../../src/reading/season/read-season";
+import { movedFiles } from "../../site/compat/moved-files";
+import { lines } from "../../site/compat/public-words";
+import { registry, sessionText } from "../session/session-text";
 
 const blank = { id: "n-1", kind: "note", done: false, target: { session: "s" }, created: "", modified: "" } as const;
 const note = (body: string, fields: Partial<Note> = {}): Note => ({ ...blank, body, ...fields });
-const sessionOf = (body: string): Session => parse(sessionText({}, lines(body))).session;
+const afterMove = (source: string): Session =>
+  readSeason(undefined, "club", movedFiles({ fileName: "1.md", source }), registry).season.sessions[0]!;
+const sessionOf = (body: string): Session => afterMove(sessionText({}, lines(body)));
 
 it.each([
   ["one|two|three", "one|*Two* #private|four", true],
@@ -34,9 +36,8 @@ it.each([
   ["a short line that the other leaves", "- Boats|- qq #private", "- Boats|- qq", true],
   ["some words that the other leaves", "Boats %% the qq master leaves %%", "Boats, and the qq master leaves", true],
   ["the same as the other", "- Boats|- qq #private", "- Boats|- qq #private|- Oars", false],
-  ["a line that the other lacks", "- Boats|- qq #private", "- Boats", false],
-])("whether a version is more private than another, if it withholds %s", (_, version, other, isMore) =>
-  expect(withholdsMore(lines(version), lines(other), withoutPrivateText)).toBe(isMore),
+])("whether a version is more private than another, if it marks %s", (_, version, other, isMore) =>
+  expect(hasNewMarks(lines(version), lines(other))).toBe(isMore),
 );
 
 it.each([
@@ -104,13 +105,7 @@ it("a note may quote the public lessons of a route, which are not in the session
       "|    options:|      - wrong: The later one.|      - right: The earlier one.|        why: It was chosen." +
       "|  - watch: paxos/one-president|    text: 'The qq master leaves. #private'|---",
   );
-  const { session } = parse(source);
+  const session = afterMove(`${source}\n`);
   const shown = ["Two captains", "Which time wins?", "The later one", "It was chosen", "The ferry sails"];
   expect([...shown, "The qq master"].filter(goneFrom(session))).toEqual(["The qq master"]);
-});
-
-it("a session's file loses what repeats the private questions and headings of other files", () => {
-  const body = "[See](2.md#qq)||### Who is qq?||Ann.||### Boats";
-  const seasonSecrets = { points: [{ id: "p1", text: "Who is qq?" }], headings: ["qq"] };
-  expect(publicSource(lines(body), { ...sessionOf(body), seasonSecrets })).toBe(lines("[See](2.md)||### Boats"));
 });

@@ -1,4 +1,4 @@
-// The author's page shades what is withheld. Words that start with "qq" are private, and those with "zz" are public.
+// The author's page shades what has moved to the members-only folder. Words that start with "qq" are private, and those with "zz" are public.
 import { expect, it } from "vitest";
 import { checkGuide } from "../../../../src/reading/guide-check/check-guide";
 import { addNotes, readNotes } from "../../../../src/reading/notes/notes";
@@ -10,6 +10,7 @@ import { renderPath } from "../../../../src/reading/path/render-path";
 import { isPrivateNote } from "../../../../src/reading/publishing/privacy";
 import { readSeason } from "../../../../src/reading/season/read-season";
 import { isSecret, wordsIn } from "../../../random-markdown";
+import { movedFiles } from "../../site/compat/moved-files";
 
 const registry = { lab: () => undefined, ids: [] };
 const source = `---
@@ -19,8 +20,10 @@ title: zz1zz
 standfirst: qq2qq #private
 groups: [{ id: g, title: Ours }]
 readings:
-  - { id: open, role: primary, title: zz3zz, why: zz4zz }
+  - { id: open, role: primary, kind: paper, authors: [], title: zz3zz, why: zz4zz }
   - id: qq5qq
+    kind: paper
+    authors: []
     role: primary
     title: qq6qq #private
 ---
@@ -93,7 +96,7 @@ qq25qq
 `;
 
 function seasonOf(text: string) {
-  const { season } = readSeason(undefined, "club", [{ fileName: "1-a.md", source: text }], registry);
+  const { season } = readSeason(undefined, "club", movedFiles({ fileName: "1-a.md", source: text }), registry);
   return { season, session: season.sessions[0]! };
 }
 
@@ -150,7 +153,11 @@ it("the guide check does not name a private reading", () => {
 it.each([
   ["a related reading", "role: primary\n    title: qq6qq", "role: related\n    title: qq6qq"],
   ["a reading's plan", "qq6qq #private", "$&\n    plan: [{ read: §1 qq40qq, minutes: 5, text: qq41qq }]"],
-  ["a reading's venue", "  - id: qq5qq", "  - id: b\n    title: zz40zz\n    venue: qq41qq #private\n$&"],
+  [
+    "a reading's venue",
+    "  - id: qq5qq",
+    "  - id: b\n    role: related\n    kind: paper\n    authors: []\n    title: zz40zz\n    venue: qq41qq #private\n$&",
+  ],
   ["the presenter and the place", "number: 1", "$&\npresenter: qq40qq #private\nwhere: qq41qq #private"],
   ["a comment in the title", "title: zz1zz", "$& %%qq40qq%%"],
   ["a comment in the place", "number: 1", "$&\nwhere: zz40zz <!-- qq41qq -->"],
@@ -181,7 +188,7 @@ it("takes an unsaved answer to a private question for private", () => {
 it("locks exactly the saved answers and remarks whose questions and sections are shaded", () => {
   const check = ["Why? %% a %%", "Why? #private", "Who? #private"].map((ask) => `  - ask: ${ask}\n    answer: b\n`);
   const fields = `${check.join("")}readings:`;
-  const text = source.replace("readings:", `check:\n${fields}`).replace("qq6qq #private", "$&\n    kind: paper");
+  const text = source.replace("readings:", `check:\n${fields}`);
   const { season, session } = seasonOf(`${text}\nWho?\n`);
   const steps = renderPath(season, session, registry, "en").steps.filter(({ part }) =>
     ["check", "read"].includes(part),
@@ -243,7 +250,7 @@ it("shades a comment in the standfirst, private advice on what to read next, and
     { fileName: "1-a.md", source: source.replace("standfirst: qq2qq #private", `meeting: 2027-01-05\n${fields}`) },
     { fileName: "2-b.md", source: "---\nid: s2\nnumber: 2\nmeeting: 2027-01-12\ntitle: qq41qq\nprivate: true\n---\n" },
   ];
-  const { season } = readSeason(undefined, "club", files, registry);
+  const { season } = readSeason(undefined, "club", files.flatMap(movedFiles), registry);
   const html = renderPage(season, season.sessions[0]!, [], registry);
   const shaded = wordsIn(html.match(/ data-private=""[^>]*>[^<]*/g)?.join(" ") ?? "");
   expect(shaded).toEqual(expect.arrayContaining(["qq2qq", "qq40qq", "qq41qq"]));

@@ -1,39 +1,25 @@
 // The other ways in which a vault marks or repeats private text. Words that start with "qq" are private.
 import { describe, expect, it } from "vitest";
-import { renderPage } from "../../../../src/reading/page/page";
-import { editPlan } from "../../../../src/reading/planner/edit-plan";
-import { formatRows } from "../../../../src/reading/planner/plan-rows";
-import { withoutComments } from "../../../../src/reading/publishing/comments";
-import { publicSeason, publicSession } from "../../../../src/reading/publishing/privacy";
-import {
-  isPrivateFile,
-  isPrivateNotesFile,
-  withoutTaggedSeasonText,
-} from "../../../../src/reading/publishing/private-files";
+import { passesGate } from "../../../../src/reading/publishing/gate";
+import { isPrivateFile, withoutTaggedSeasonText } from "../../../../src/site/compat/private-files";
+import { movedFiles } from "../../site/compat/moved-files";
+import { publicSeason } from "../../../../src/reading/publishing/privacy";
 import { withoutUnpublishedMinutes } from "../../../../src/reading/minutes/public-minutes";
-import { publicPlan } from "../../../../src/reading/planner/public-plan";
-import { edited, parseFolder, planOf } from "../planner/season-folder";
+import { edited, parseFolder } from "../planner/season-folder";
 
 const lines = (text: string): string => text.replaceAll("¶", "\n\n").replaceAll("/n", "\n");
 const file = (number: number, fields: string, body = ""): string =>
   lines(`---/nid: s${number}/nnumber: ${number}/nmeeting: 2027-02-0${number}/n${fields}/n---¶${body}\n`);
 const wordsIn = (text: string): readonly string[] => text.match(/(?:qq|zz)\w*/g) ?? [];
 
-/** The published text must have exactly the public words, and the page must shade exactly the others. */
+/** The gate must notice the text, and the move must leave exactly the public words. */
 function expectWithheld(body: string): void {
-  const { season } = parseFolder({ "1.md": file(1, "title: A/ngroups: [{ id: q, title: Q }]", body) });
-  const session = season.sessions[0]!;
-  const shown = wordsIn(body).filter((word) => word.startsWith("zz"));
-  expect(wordsIn(publicSession(session).body)).toEqual(shown);
-  const html = renderPage(season, session, [], { lab: () => undefined, ids: [] });
-  const open: boolean[] = [];
-  let plain = "";
-  for (const [, tag = "", words] of html.replace(/<(nav|template)\b.*?<\/\1>/gs, "").matchAll(/(<[^>]*>)([^<]*)/g)) {
-    if (tag.startsWith("</")) open.pop();
-    else if (!/^<(?:br|hr|img|input)\b|\/>$/.test(tag)) open.push(tag.includes(' data-private=""'));
-    if (!open.includes(true)) plain += ` ${words}`;
-  }
-  expect(wordsIn(plain)).toEqual(shown);
+  const source = file(1, "title: A/ngroups: [{ id: q, title: Q }]", body);
+  const [shown] = movedFiles({ fileName: "1.md", source });
+  expect([passesGate(source), wordsIn(shown!.source)]).toEqual([
+    !body.includes("qq"),
+    wordsIn(body).filter((word) => word.startsWith("zz")),
+  ]);
 }
 
 describe.each(["Did the qqbird migration cause our outage?", "Why qq?", "Our qq"])(
@@ -52,7 +38,7 @@ describe.each(["Did the qqbird migration cause our outage?", "Why qq?", "Our qq"
       "<!-- point: s1.q.1 open -->/n### qq1¶qq2",
       "<!-- point: s1.q.1 left open -->/nqq1¶qq2",
       "<!-- see s1.q.1 -->/n### qq1¶qq2",
-    ])("are withheld and shaded as %s", (minutes) =>
+    ])("move as %s", (minutes) =>
       expectWithheld(
         `## Discussion¶::: point s1.q.1/n${question} #private/n:::¶## Minutes¶zz1.¶### Next¶${minutes.replace("Q?", question)}¶### zz2 (s1.q.10)`,
       ),
@@ -81,10 +67,7 @@ it.each([
   "zz1 `<!-- private -->`¶```/n<!-- private -->/n```¶zz2",
   "zz1¶- qq1 [[Private]]¶zz2 [[Private keys]]",
   "zz1¶```mermaid/n%%{init: zz2}%%/ngraph TD/n  %% qq1/n  zz3 --> zz4 %% qq2/n```¶```c/nzz5 %% zz6/n```",
-])("withholds and shades %s", expectWithheld);
-
-it("takes a marked range in a note for a comment", () =>
-  expect(withoutComments("a <!-- private -->qq<!-- /private --> b")).toBe("a b"));
+])("notices and moves %s", expectWithheld);
 
 describe("a whole file", () => {
   it.each([
@@ -111,9 +94,6 @@ describe("a whole file", () => {
     "---/nstatus: private beta/ndraft: false/n---/nb",
   ])("is not private as %s", (source) => expect(isPrivateFile(lines(source))).toBe(false));
 
-  it("of notes is not private by the tags of its last note", () =>
-    expect(isPrivateNotesFile(lines("# A¶b¶c¶#club #private"))).toBe(false));
-
   it("is a season that cannot be published, if it is a draft", () =>
     expect(isPrivateFile(withoutTaggedSeasonText(lines("---/nid: a/ndraft: true/n---/nqq")))).toBe(true));
 });
@@ -131,18 +111,6 @@ describe("the planner", () => {
       "title: zz3/nreadings:/n  - id: r/n    role: primary/n    kind: paper/n    link: https://qq6.example/n    title: b #private",
     ),
   };
-
-  it("copies nothing private, whether saved or only typed", () => {
-    const copied = (plan = planOf(folder)) =>
-      wordsIn(formatRows(publicPlan(plan, parseFolder(folder).season), ["Notes"]));
-    expect(copied()).toEqual(["zz1", "zz2", "zz3"]);
-    const edits = [
-      { kind: "describe", key: "1.md", field: "presenter", text: "qq7" },
-      { kind: "describe", key: "3.md", field: "presenter", text: "zz4 %%qq8%%" },
-      { kind: "describe", key: "3.md", field: "where", text: "qq9 #private" },
-    ] as const;
-    expect(copied(edits.reduce(editPlan, planOf(folder)))).toEqual(["zz1", "zz2", "zz3", "zz4"]);
-  });
 
   it("removes a tag with its field", () =>
     expect(edited(folder, [{ kind: "describe", key: "1.md", field: "presenter", text: "" }])["1.md"]).toBe(

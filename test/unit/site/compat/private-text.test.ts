@@ -1,4 +1,4 @@
-// What may leave the reader's device of a season's files, clause by clause. In the tables, "|" stands for a line break.
+// What the migration takes out of a season's files, clause by clause. In the tables, "|" stands for a line break.
 import { expect, it } from "vitest";
 import { mayPublish } from "../../../../src/reading/publishing/audience";
 import { audienceChange } from "../../../../src/reading/session/season-file";
@@ -6,8 +6,9 @@ import { opensMinutes } from "../../../../src/reading/publishing/minutes-title";
 import { hasPrivateTag, publicSession } from "../../../../src/reading/publishing/privacy";
 import { withoutPrivateFields } from "../../../../src/site/compat/private-fields";
 import { isPrivateFile } from "../../../../src/site/compat/private-files";
-import { withoutNames, withoutPrivateText } from "../../../../src/site/compat/private-text";
-import { parseSession } from "../../../../src/reading/session/parse-session";
+import { withoutNames } from "../../../../src/reading/publishing/names";
+import { withoutPrivateText } from "../../../../src/site/compat/private-text";
+import { withOldPublicVersion } from "../../../../src/site/compat/season-secrets";
 import type { Audience, PrivateMaterial } from "../../../../src/reading/model/session";
 import { wordsKept } from "./public-words";
 

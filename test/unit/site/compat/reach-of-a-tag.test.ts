@@ -2,12 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { withoutComments } from "../../../../src/reading/publishing/comments";
 import { hasPrivateTag } from "../../../../src/reading/publishing/privacy";
-import {
-  doubtfulTagLine,
-  isPrivateFile,
-  outlyingTagLine,
-  withoutTaggedSeasonText,
-} from "../../../../src/site/compat/private-files";
+import { isPrivateFile, withoutTaggedSeasonText } from "../../../../src/site/compat/private-files";
 import { withheldLines, withoutNewPrivateText, withoutPrivateText } from "../../../../src/site/compat/private-text";
 import { cue, expectOnlyPublicWords, lines, wordsKept } from "./public-words";
 
@@ -228,11 +223,6 @@ describe("comments", () => {
     expect(withoutComments("a <!-- x\r\n\r\n```\r\ny --> b %%z%%\r\nb")).toBe("a b\nb"));
 });
 
-it("withholds from a file only what is new in it", () => {
-  const known = lines("a #private||b %%b%%");
-  expect(withoutNewPrivateText(lines(`${known}||x #private||%%y%%`), known).trim()).toBe(known);
-});
-
 it("reports the lines that are withheld, but no blank one", () => {
   const { whole, touched } = withheldLines(lines("# a %%x%%||x #private||- y||# b"));
   expect([[...whole], [...touched]]).toEqual([
@@ -250,15 +240,6 @@ describe("a whole file", () => {
     'share: "no"',
     "publish:false",
   ])("is private with the property %s", (field) => expect(isPrivateFile(lines(`---|${field}|---|x`))).toBe(true));
-
-  it.each([
-    ["# A||a||## B||x||#private", 8],
-    ["# A||x||#private||y||## B||b", undefined],
-    ["# A||a||x #private", undefined],
-    ["# A||#private/start||x||#private/end", undefined],
-  ])("may be what the tag in %s was meant for, at line %s", (source, line) =>
-    expect(doubtfulTagLine(lines(source))).toBe(line),
-  );
 
   it("is private by front matter below a linter's comment", () =>
     expect(isPrivateFile(lines("<!-- lint-disable -->|---|private: true|---|x"))).toBe(true));

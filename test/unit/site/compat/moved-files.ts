@@ -1,0 +1,20 @@
+// A session's file as it is after Move Private Text, without a disk.
+import { movedTextFileOf } from "../../../../src/reading/publishing/audience";
+import { movedTextBetween } from "../../../../src/reading/season/moved-text";
+import type { SessionFile } from "../../../../src/reading/session/session-file";
+import { oldPublicText } from "../../../../src/site/compat/old-filter";
+
+export function movedFiles(file: SessionFile): readonly SessionFile[] {
+  const source = oldPublicText(file, {
+    points: [],
+    headings: [],
+    hasCall: () => false,
+    names: [],
+    isOmitted: () => false,
+  });
+  if (source === "") return [file];
+  return [
+    { ...file, source },
+    { fileName: movedTextFileOf(file.fileName), source: movedTextBetween(file.source, source) },
+  ];
+}

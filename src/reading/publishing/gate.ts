@@ -95,6 +95,14 @@ function markdownLines(source: string, checksImportedLines = false): readonly Li
 
 const plainLine = (text: string): Line => ({ text, prose: text, place: "code", isAnswered: false });
 
+/** A shorter line may occur within another by chance. */
+const quotedLettersMin = 24;
+
+function repeats(text: string, taggedLines: ReadonlySet<string>): boolean {
+  const letters = taggedLines.size === 0 ? "" : lettersAndDigits(text);
+  return taggedLines.has(letters) || [...taggedLines].some((each) => each.length >= quotedLettersMin && letters.includes(each));
+}
+
 /** An answer settles a guess. A tag or a comment is no guess, except in a listing. */
 function doubtAbout({ text, prose, place, isAnswered }: Line, rules: GateRules): DoubtKind | undefined {
   const { isPlain, hasCall = knownCall, contacts, withholdsMinutes, taggedLines } = rules;
@@ -105,7 +113,7 @@ function doubtAbout({ text, prose, place, isAnswered }: Line, rules: GateRules):
   if (hasPrivateLabel(prose, place === "field")) return "label";
   if (place === "location") return undefined;
   if (hasCall(text)) return "call";
-  if (taggedLines?.has(lettersAndDigits(text))) return "repeat";
+  if (taggedLines && repeats(text, taggedLines)) return "repeat";
   if (withholdsMinutes && place === "text" && looksLikeMinutes(decodeHTML(prose))) return "minutes";
   return contacts && findContactDetails(prose).some((each) => !contacts.includes(each)) ? "contact" : undefined;
 }

@@ -19,11 +19,13 @@ import { hasPrivateTag } from "../../reading/publishing/privacy";
 import { isPrivateFile } from "../../reading/publishing/private-files";
 import { remarksFileOf } from "../../reading/remarks/attach-remarks";
 import { linesLackingIn, movedTextBetween, withMovedText } from "../../reading/season/moved-text";
+import { isGuideFolder } from "../../reading/session/guide-folder";
+import { ignoring } from "../../wire/failures";
 import { extractKeptLines } from "../../reading/session/kept-lines";
 import { isRemarksFile } from "../../reading/session/remarks-file";
 import type { SessionFile } from "../../reading/session/session-file";
 import { asPrivateFile, withCallApart } from "../doubts";
-import { listFilesUnder, readTextSync } from "../files";
+import { listFilesUnder, listFolder, readTextSync } from "../files";
 import { attachedGuideFolders } from "../guide-folders";
 import { importedLineTest } from "../imported-lines";
 import { notesBehindMinutes } from "../published-note-files";
@@ -211,11 +213,24 @@ async function moveFromOtherFiles(move: Move, { folder, source = "", files, page
   if (move.moved.length > length) move.set(`../${ignoreFile.name}`, ignoreFile.text);
 }
 
+/** A guide folder must not name the calls of the seasons beside it, whatever it says that it publishes. */
+async function withCallsOfSeasons(guide: SeasonFolder): Promise<SeasonFolder> {
+  if (!isGuideFolder(guide.season) || !isInSessions(guide.folder)) return guide;
+  const parent = join(guide.folder, "..");
+  const beside = await Promise.all(
+    (await listFolder(parent)).map((name) =>
+      readSeasonFolder(join(parent, name), createLabRegistry([])).catch(ignoring("it holds no season")),
+    ),
+  );
+  const callLocations = beside.flatMap((each) => each?.callLocations ?? []);
+  return { ...guide, season: { ...guide.season, publish: [] }, callLocations };
+}
+
 const apply = (folder: string, changes: readonly Change[]): void =>
   editFiles(changes.map(({ name, before, after }) => ({ path: join(folder, name), before, after })));
 
 export async function movePrivateText(folder: string, now = Date.now()): Promise<readonly MovedText[]> {
-  const stored = await readSeasonFolder(folder, createLabRegistry(shippedLabs));
+  const stored = await withCallsOfSeasons(await readSeasonFolder(folder, createLabRegistry(shippedLabs)));
   const move = new Move(folder);
   await moveFromMarkdown(move, stored, now);
   await moveFromOtherFiles(move, stored);

@@ -9,7 +9,7 @@ import { prepareSite } from "../../../src/site/publish";
 import { installationIn } from "../../installation";
 import { recordAudience } from "../../../src/site/record-audience";
 import { parse } from "../reading/session/session-text";
-import { folderWith, publishable } from "./publishable";
+import { folderWith, publishableAfterMove } from "./publishable";
 import { pdfSaying } from "../../small-pdf";
 
 type Files = Readonly<Record<string, string>>;
@@ -82,7 +82,7 @@ describe("a website's audience", () => {
 function publish(files: Files, settings = "publish: [notes]") {
   const all = { "sessions/club/season.md": season(settings), "sessions/club/1-a.md": session(1), ...files };
   const root = folderWith(Object.fromEntries(Object.entries(all).map(([path, text]) => [join("project", path), text])));
-  return publishable(join(root, "project/sessions/club"));
+  return publishableAfterMove(join(root, "project/sessions/club"));
 }
 
 async function notesIn(files: Files): Promise<readonly string[]> {
@@ -183,8 +183,8 @@ describe("the review before publishing", () => {
           "The PDF tides.pdf",
         ],
         "withheld": [
-          "Private text or comments on 2 lines of 1-a.md",
-          "All of 2-b.md, which is tagged as private",
+          "All of 2-b.md, which is marked as private",
+          "The text in members-only/1-a.md",
           "1 note, marked as private or on text that is private or has changed",
           "The notes in “9-gone.md”, whose session has been removed",
         ],
@@ -240,8 +240,8 @@ describe("the review before publishing", () => {
         "withheld": [
           "The minutes of session 1. To publish them, tick “Minutes” in the schedule, under “Time, place and website…”.",
           "The names on questions. To publish them, tick “Names on questions” in the schedule, under “Time, place and website…”.",
-          "Private text or comments on 2 lines of 1-a.md",
-          "All of 2-b.md, which is tagged as private",
+          "All of 2-b.md, which is marked as private",
+          "The text in members-only/1-a.md",
           "3 notes",
           "The notes in “9-gone.md”, whose session has been removed",
           "Call links. To publish them, tick “Call links” in the schedule, under “Time, place and website…”.",

@@ -12,7 +12,7 @@ import { website } from "./website";
 
 it("a season without an audience publishes no minutes and no names", async () => {
   const body = '::: point s1.members.1 by="SECRET"\nPLAIN1?\n:::\n\n## Minutes\n\nSECRET';
-  expect(await website(body).publish()).toMatchObject({ audience: "public", words: ["PLAIN1"] });
+  expect(await website(body).publishAfterMove()).toMatchObject({ audience: "public", words: ["PLAIN1"] });
 });
 
 it.each([
@@ -20,7 +20,7 @@ it.each([
   "1. One\n2. Ours #private\n  - SECRET\n3. PLAIN1",
   "- [PLAIN1](#private-keys)\n\n## Private keys",
 ])("the public text in %j is published", async (body) => {
-  expect((await website(body).publish()).words).toEqual(["PLAIN1"]);
+  expect((await website(body).publishAfterMove()).words).toEqual(["PLAIN1"]);
 });
 
 it("a heading's former title is published only as a hash, by which a page finds it", async () => {

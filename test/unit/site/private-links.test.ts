@@ -1,7 +1,10 @@
 // What the move leaves of the links to private places, and of the notes that cite them. "qq" is a private word.
+import { readFileSync } from "node:fs";
+import { join } from "node:path";
 import { describe, expect, it } from "vitest";
+import { withoutFrontMatter } from "../../../src/reading/markdown/front-matter";
 import { clubFolder, type Files, season, session } from "./club-folder";
-import { publishable, publishableAfterMove } from "./publishable";
+import { moveLosingNothing, publishable } from "./publishable";
 
 const target = `## Open sea
 
@@ -17,10 +20,11 @@ The qq harbour master is leaving. ^qq-block
 
 ## Cross section qq #private {#qq-costs}`;
 
-/** Returns the published text of a session that links to another. */
+/** Returns what remains of a session that links to another. */
 async function published(text: string, others: Files = { "2-b.md": session(2, target) }): Promise<string | undefined> {
-  const { redacted } = await publishableAfterMove(clubFolder({ "1-a.md": session(1, text), ...others }));
-  return redacted.season.sessions[0]?.body.trim();
+  const folder = clubFolder({ "1-a.md": session(1, text), ...others });
+  await moveLosingNothing(folder);
+  return withoutFrontMatter(readFileSync(join(folder, "1-a.md"), "utf8")).trim();
 }
 
 it.each([

@@ -13,8 +13,8 @@ import {
 } from "../../../src/site/public-season";
 import { readSeasonFolder } from "../../../src/site/read-season-folder";
 import { parse } from "../reading/session/session-text";
-import { type Files, readClub, reading, registry, season, session } from "./club-folder";
-import { folderWith, paperRules } from "./publishable";
+import { clubFolder, type Files, readClub, reading, registry, season, session } from "./club-folder";
+import { folderWith, moveLosingNothing, paperRules } from "./publishable";
 import { pdfSaying } from "../../small-pdf";
 
 const now = Date.UTC(2027, 0);
@@ -23,7 +23,9 @@ const link = "https://uni.zoom.us/j/123456789";
 
 /** Each of `copies` changes a copy of the second session's reading "gulls". */
 async function publish(settings: string, files: Files, copies: readonly Partial<ReadingCopy>[] = []) {
-  const source = await readClub({ "season.md": season(settings), ...files });
+  const folder = clubFolder({ "season.md": season(settings), ...files });
+  await moveLosingNothing(folder, now);
+  const source = await readSeasonFolder(folder, registry);
   const copy: ReadingCopy = {
     folder: source.folder,
     session: "s2",

@@ -5,7 +5,7 @@ import { writeMinutes } from "../../../src/reading/minutes/write-minutes";
 import { sharedQuestionId } from "../../../src/reading/model/point-header";
 import { notesBehindMinutes, readSharedNotes } from "../../../src/site/published-note-files";
 import { clubFolder, type Files, readClub, reading, season, session } from "./club-folder";
-import { publishable } from "./publishable";
+import { publishable, publishableAfterMove } from "./publishable";
 
 const notes = (text: string, id?: string): string =>
   `${id ? `---\nidsrg: ${id}\n---\n\n` : ""}## Note ^n-1\n\n${text}\n`;
@@ -80,7 +80,7 @@ it("a personal file that has strayed into the folder is neither published nor ta
 it("a note on a private reading is withheld, whichever session has that reading", async () => {
   const withDraft = (number: number): string =>
     session(number, "Words.", reading("tides") + reading(`draft${number}`, 'title: "Rent #private"'));
-  const { content } = await publishable(
+  const { content } = await publishableAfterMove(
     clubFolder({
       "season.md": season("publish: [notes]"),
       "1-a.md": withDraft(1),

@@ -34,7 +34,7 @@ it.each([
     expect(wordsIn(JSON.stringify(await readGuideFile(join(folder, "1-a.md"))))).toEqual(["PLAIN1", "PLAIN2"]);
     const { season } = await readSeasonFolder(folder, registry);
     const own = season.sessions[0]!;
-    const shown = renderRemarks({ season, session: own, reading: own.readings[0]! }, registry).remarks;
+    const shown = renderRemarks({ season, session: own, reading: "tides" }, registry).remarks;
     expect(shown.flatMap(({ id, isPrivate }) => (isPrivate ? id : []))).toEqual(["secret-words"]);
   },
 );

@@ -15,12 +15,13 @@ import {
 import { readSeason } from "../../../../src/reading/season/read-season";
 import { movedFiles } from "../../site/compat/moved-files";
 import { lines } from "../../site/compat/public-words";
-import { registry, sessionText } from "../session/session-text";
+import { knownLabs } from "../../../../src/host/library/simulations/known-labs";
+import { sessionText } from "../session/session-text";
 
 const blank = { id: "n-1", kind: "note", done: false, target: { session: "s" }, created: "", modified: "" } as const;
 const note = (body: string, fields: Partial<Note> = {}): Note => ({ ...blank, body, ...fields });
 const afterMove = (source: string): Session =>
-  readSeason(undefined, "club", movedFiles({ fileName: "1.md", source }), registry).season.sessions[0]!;
+  readSeason(undefined, "club", movedFiles({ fileName: "1.md", source }), knownLabs).season.sessions[0]!;
 const sessionOf = (body: string): Session => afterMove(sessionText({}, lines(body)));
 
 it.each([

@@ -3,15 +3,13 @@ import { movedTextFileOf } from "../../../../src/reading/publishing/audience";
 import { movedTextBetween } from "../../../../src/reading/season/moved-text";
 import type { SessionFile } from "../../../../src/reading/session/session-file";
 import { oldPublicText } from "../../../../src/site/compat/old-filter";
+import { seasonSecretsOf, withOldPublicVersion } from "../../../../src/site/compat/season-secrets";
+
+const registry = { lab: () => undefined, ids: [] };
 
 export function movedFiles(file: SessionFile): readonly SessionFile[] {
-  const source = oldPublicText(file, {
-    points: [],
-    headings: [],
-    hasCall: () => false,
-    names: [],
-    isOmitted: () => false,
-  });
+  const secrets = seasonSecretsOf([withOldPublicVersion(file, registry)], [file], [], registry);
+  const source = oldPublicText(file, { ...secrets, hasCall: () => false, names: [], isOmitted: () => false });
   if (source === "") return [file];
   return [
     { ...file, source },

@@ -8,6 +8,9 @@ import { withoutPrivateFields } from "../../../../src/site/compat/private-fields
 import { isPrivateFile } from "../../../../src/site/compat/private-files";
 import { withoutNames } from "../../../../src/reading/publishing/names";
 import { withoutPrivateText } from "../../../../src/site/compat/private-text";
+import { withoutFrontMatter } from "../../../../src/reading/markdown/front-matter";
+import { parseSession } from "../../../../src/reading/session/parse-session";
+import { movedFiles } from "./moved-files";
 import { withOldPublicVersion } from "../../../../src/site/compat/season-secrets";
 import type { Audience, PrivateMaterial } from "../../../../src/reading/model/session";
 import { wordsKept } from "./public-words";
@@ -156,8 +159,8 @@ it("#private on a group's title covers its questions", () => {
   const source = lines(
     "---|id: s|groups:|  - id: g|    title: x #private|  - id: h|---|::: point s.g.1|y?|:::|::: point s.h.1|a?|:::",
   );
-  const { session } = parseSession(source, "s.md", { lab: () => undefined, ids: [] });
-  expect(publicSession(session).body.trim()).toBe(lines("::: point s.h.1|a?|:::"));
+  const [shown] = movedFiles({ fileName: "s.md", source });
+  expect(withoutFrontMatter(shown!.source).trim()).toBe(lines("::: point s.h.1|a?|:::"));
 });
 
 it("#private removes a row of a table, or the table if its header is tagged", () => {
@@ -232,7 +235,7 @@ it.each([
   const source = lines(
     `---|id: s|---|${markdown}|::: point s.g.2|a?||- x #private|:::`.replace("point p", "point s.g.1"),
   );
-  const { session } = parseSession(source, "s.md", { lab: () => undefined, ids: [] });
+  const session = withOldPublicVersion({ fileName: "s.md", source }, { lab: () => undefined, ids: [] });
   expect(session.points).toHaveLength(2);
   expect(publicSession(session).points.map(({ id }) => id)).toEqual(["s.g.2"]);
 });

@@ -258,11 +258,10 @@ describe("a whole file", () => {
     (source) => expect(isPrivateFile(lines(source))).toBe(false),
   );
 
-  it.each([
-    ["# x||Tags: #private||y", 2],
-    ["![](banner.png)||<!-- y -->||# x||Tags: #private", 6],
-    ["---|id: x|---|x||y||z||***||#private", 11],
-  ])("is private by the outlying tag of %s", (source, line) => expect(outlyingTagLine(lines(source))).toBe(line));
+  it.each(["# x||Tags: #private||y", "![](banner.png)||<!-- y -->||# x||Tags: #private", "---|id: x|---|x||y||z||***||#private"])(
+    "is private by the outlying tag of %s",
+    (source) => expect(isPrivateFile(lines(source))).toBe(true),
+  );
 
   it("keeps a season's settings, but not its text, if it has an outlying tag", () => {
     expect(withoutTaggedSeasonText(lines("---|id: a|---|x||***||#private"))).toBe(lines("---|id: a|---|"));

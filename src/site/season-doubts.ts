@@ -69,14 +69,19 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
     : callTest(stored.callLocations, textsIn([...all, ...ignored]), season.ask);
   // A session with a doubt has no public points yet.
   const hiddenPoints = season.sessions.flatMap((session) => (session.doubts ? [] : privatePoints(session)));
+  // Another session's minutes name a question by its words or by its id.
+  const privateQuestions = season.sessions
+    .flatMap(({ isPrivate, points }) => (isPrivate ? points : []))
+    .flatMap(({ id, text }) => [text, `point ${id}`].map(lettersAndDigits))
+    .filter(Boolean);
   const rules: GateRules = {
     hasCall,
     contacts: season.audience === "internal" ? undefined : [season.ask ?? ""],
     withholdsMinutes: !mayPublish(season, "minutes"),
     checksImportedLines: true,
-    taggedLines: taggedLinesIn([
-      ...textsIn([...all, ...ignored]),
-      ...hiddenPoints.map(({ text }) => `${text} #private`),
+    taggedLines: new Set([
+      ...taggedLinesIn([...textsIn([...all, ...ignored]), ...hiddenPoints.map(({ text }) => `${text} #private`)]),
+      ...privateQuestions,
     ]),
   };
   const shownHeadings = new Set(headingsIn(textsIn(all.filter((file) => !privateFiles.includes(file)))));

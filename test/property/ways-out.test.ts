@@ -96,7 +96,7 @@ function expectOutputs(
   const own = written.sessions[0]!;
   const season = publicSeason(written);
   const session = publicSession(own);
-  const all = [notesText, plainNote].flatMap((each) => readNotes(each, "", own).notes);
+  const all = [notesText, own.isPrivate ? "" : plainNote].flatMap((each) => readNotes(each, "", own).notes);
   const { notes } = selectNotes(all, textAround(own, written)).paper;
   const sharedNotes = [
     plainNote,

@@ -90,7 +90,8 @@ export const workspace = withDefaults({
     return world.folder && [{ uri: world.folder, name: "folder" }];
   },
   getWorkspaceFolder: (uri: Uri) => workspace.workspaceFolders?.find((folder) => isInside(uri, folder.uri)),
-  asRelativePath: ({ path }: Uri) => path.replace(`${world.folder?.path}/`, ""),
+  asRelativePath: (file: Uri | string) =>
+    (typeof file === "string" ? Uri.file(file) : file).path.replace(`${world.folder?.path}/`, ""),
   findFiles: async (glob: string) => {
     const root = `${world.folder?.path}/`;
     const pattern = regExpOf(glob);

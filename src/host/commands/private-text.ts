@@ -6,7 +6,6 @@ import { movedTextFileOf } from "../../reading/publishing/audience";
 import { doubtReasons, findDoubts } from "../../reading/publishing/gate";
 import { isPrivateFile } from "../../reading/publishing/private-files";
 import { textsAfterMove, withoutLines } from "../../reading/season/moved-text";
-import type { Catalogue } from "../library/catalogue";
 import { applyChanges } from "../library/session-file";
 import { mayBeSession } from "../library/session-path";
 import { SharedTextFiles } from "../platform/shared-text-file";
@@ -27,11 +26,6 @@ function decorationsOf(document: vscode.TextDocument): vscode.DecorationOptions[
     range: document.lineAt(line).range,
     hoverMessage: vscode.l10n.t("{0} To take it out of this file, choose Make Selection Private.", doubtReasons[kind]),
   }));
-}
-
-function offerToMove(catalogue: Catalogue): void {
-  const hasDoubts = catalogue.some(({ season }) => [season, ...season.sessions].some(({ doubts }) => doubts));
-  void vscode.commands.executeCommand("setContext", "idsrg.hasDoubts", hasDoubts);
 }
 
 /** Also keeps the versions of the files that Git ignores. */
@@ -60,7 +54,6 @@ export function watchPrivateText(services: Services): vscode.Disposable {
     vscode.window.onDidChangeVisibleTextEditors(shadeAll),
     vscode.window.onDidChangeActiveTextEditor(shadeSoon),
     vscode.workspace.onDidChangeTextDocument(({ document }) => /\.md$/i.test(document.uri.path) && shadeSoon()),
-    services.library.onDidRead(offerToMove),
     services.library.onDidReadIgnoredFile(({ uri, source }) => void services.versions.tryRecord(uri, source)),
     { dispose: () => clearTimeout(timer) },
   );

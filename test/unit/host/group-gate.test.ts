@@ -13,6 +13,7 @@ import { highlight, home, openPdf, uriOf, sharingAs } from "../../stand-in/windo
 import {
   boats,
   clubFiles,
+  movedFiles,
   noteSaying,
   offer,
   offerDetails,
@@ -123,9 +124,17 @@ describe("the code", () => {
   it("writes a website only from the text that the publisher has redacted", () => {
     const write =
       /\b(?:writeFile|appendFile|copyFile|cp|rename|createWriteStream|writeFileSync|replaceFile)(?:Sync)?\b[^;]*from "(?:node:fs|\.+\/files)|\* as \w+ from "node:fs|\/write-files"/;
-    // All but the first keep the group's own settings and repository in order.
+    // All but output-folder keep the group's own files and repository in order.
     expect(filesMatching(write, "site", "host/node")).toEqual(
-      ["output-folder", "record-audience", "repository", "workflow", "write-files"]
+      [
+        "compat/move-private-text",
+        "doubts",
+        "output-folder",
+        "record-audience",
+        "repository",
+        "workflow",
+        "write-files",
+      ]
         .map((name) => `site/${name}.ts`)
         .toSorted(),
     );
@@ -262,9 +271,10 @@ describe("an export of the reader's own", () => {
   });
 
   it("of a session as Markdown has no file for the figure of a private section", async () => {
-    const text = `${clubFiles[sessionFile]}\n> [Ours](lab:f4/one-read)\n\n## Draft #private\n\n> [Next](lab:f4/one-cell)\n`;
+    const text = `${clubFiles[sessionFile]}\n> [Ours](lab:f4/one-read)\n`;
+    const files = movedFiles(`${text}\n## Draft\n\n> [Next](lab:f4/one-cell)\n`, text);
     const user: User = ({ kind }) => (kind === "save" ? "/club/out/a.md" : kind === "pick" ? "Markdown" : undefined);
-    const { services, filesWith } = await openClub({ files: { [sessionFile]: text }, user });
+    const { services, filesWith } = await openClub({ files, user });
     await openBoats(services);
     vi.spyOn(services.sessions, "pictures").mockResolvedValue(
       ["one-read", "one-cell"].map((scenario) => ({
@@ -298,11 +308,10 @@ describe("an export of the reader's own", () => {
   });
 
   it("is not needed for the group's own page, which goes beside its sessions without the private questions", async () => {
-    const points =
-      "\n## Discussion\n\n::: point s1.a.1\nWhy oars?\n:::\n\n::: point s1.a.2\nWhy SECRET? #private\n:::\n";
+    const points = "\n## Discussion\n\n::: point s1.a.1\nWhy oars?\n:::\n";
     const text = clubFiles[sessionFile].replace("meeting:", "groups: [{ id: a, title: Ours }]\nmeeting:") + points;
     const { services, disk } = await openClub({
-      files: { [sessionFile]: text },
+      files: movedFiles(`${text}\n::: point s1.a.2\nWhy SECRET?\n:::\n`, text),
       user: savingTo((proposed) => proposed),
     });
     await services.run("idsrg.exportPage", undefined);
@@ -312,16 +321,22 @@ describe("an export of the reader's own", () => {
 });
 
 describe("a question", () => {
-  const question = { text: "Why boats?\n\n- The SECRET reason. #private", by: "Ada", passage: "SECRET too #private" };
+  const question = { text: "Why boats?", by: "Ada", passage: "SECRET too #private" };
 
-  it.each(["agenda", "message", "copy"] as const)("loses its private lines on the route “%s”", async (route) => {
-    const files = { [seasonFile]: "---\nid: spring\ntitle: Spring\nask: papers@club.example\n---\n" };
-    const { services, disk } = await openClub({ files });
-    Object.assign(world, { clipboard: "", opened: [] });
-    await (await openBoats(services)).call("sendQuestion", { ...question, route });
-    const sent = JSON.stringify([disk.textsUnder("/club"), world.clipboard, world.opened.map(decodeURIComponent)]);
-    expect([sent.includes("Why boats?"), sent.includes("SECRET")]).toEqual([true, false]);
-  });
+  it.each(["agenda", "message", "copy"] as const)(
+    "is refused with a private line, and loses a private passage, on the route “%s”",
+    async (route) => {
+      const files = { [seasonFile]: "---\nid: spring\ntitle: Spring\nask: papers@club.example\n---\n" };
+      const { services, disk } = await openClub({ files });
+      Object.assign(world, { clipboard: "", opened: [] });
+      const { call } = await openBoats(services);
+      const text = "Why oars?\n\n- The SECRET reason. #private";
+      await expect(call("sendQuestion", { ...question, text, route })).rejects.toThrow("#private");
+      await call("sendQuestion", { ...question, route });
+      const sent = JSON.stringify([disk.textsUnder("/club"), world.clipboard, world.opened.map(decodeURIComponent)]);
+      expect([sent.includes("Why boats?"), /SECRET|oars/.test(sent)]).toEqual([true, false]);
+    },
+  );
 
   it.each([
     ["as a whole", { text: "SECRET? #private", by: "" }],

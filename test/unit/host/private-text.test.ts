@@ -139,7 +139,7 @@ describe("in a session, Make Selection Private", () => {
     expect((await session()).body).toContain("One FIRST two SECOND three. \n\nTagged. #private");
     const { versions } = services;
     const folder = versions.folderOf(uriOf(movedFile));
-    expect(folder.path.startsWith(`${home}/`)).toBe(true);
+    expect(Object.keys(disk.allTextsUnder(`${home}/.idsrg/versions`))).not.toEqual([]);
     const texts = await Promise.all((await versions.list(folder)).map((each) => versions.read(folder, each)));
     expect(new Set(texts)).toEqual(new Set([first, read(movedFile)]));
   });

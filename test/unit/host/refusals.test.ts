@@ -14,7 +14,7 @@ import { writeFile } from "../../../src/host/platform/group-gate";
 import { SharedTextFiles } from "../../../src/host/platform/shared-text-file";
 import type { AddedNote, NoteBase } from "../../../src/reading/notes/note-change";
 import { home, uriOf, sharingAs } from "../../stand-in/window";
-import { clubFiles, noteSaying, offer, openBoats, openClub, sessionFile } from "./club";
+import { clubFiles, movedFiles, noteSaying, offer, openBoats, openClub, sessionFile } from "./club";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
 
@@ -64,7 +64,7 @@ describe("a note is not shared", () => {
   ])("%s", async (_, note) => {
     const { add, share, leaks } = await start({ files: withPrivateText });
     await add(note);
-    await expect(share()).rejects.toThrow("it is private, has a comment or is on private text");
+    await expect(share()).rejects.toThrow("This note stays personal, because it is private");
     expect(leaks()).toEqual([]);
   });
 
@@ -88,7 +88,7 @@ describe("a note is not shared", () => {
   });
 
   it("with the private text beside its passage", async () => {
-    const { add, leaks } = await start({ files: withPrivateText });
+    const { add, leaks } = await start({ files: movedFiles(withPrivateText[sessionFile], clubFiles[sessionFile]) });
     const saved = await add(quoting("Words.", "\nThe SECRET rent has doubled."), "group");
     expect([saved?.audience, leaks()]).toEqual(["group", []]);
   });

@@ -91,7 +91,8 @@ async function moveSelection(
   const shown = ranges
     .toSorted((one, other) => other.start.line - one.start.line || other.start.character - one.start.character)
     .reduce(withoutRange, withLineFeeds(text));
-  const changes = [...textsAfterMove(fileName, { text, moved }, shown)].map(([name, after]) => ({
+  const texts = textsAfterMove(fileName, { text, moved }, shown);
+  const changes = [...texts].map(([name, after]) => ({
     name,
     change: (before: string): string => {
       if (name === fileName && ![text, after].map(withLineFeeds).includes(withLineFeeds(before)))
@@ -99,7 +100,8 @@ async function moveSelection(
       return after;
     },
   }));
-  await applyChanges(folder, changes, withLineFeeds(`${text}\n${moved}`));
+  // A move adds no private text, although a header may quote a tagged line, and a selection may shorten one.
+  await applyChanges(folder, changes, withLineFeeds([...texts.values()].join("\n")));
   await library.refresh();
   void vscode.window.showInformationMessage(
     vscode.l10n.t(

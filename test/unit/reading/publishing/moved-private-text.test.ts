@@ -85,3 +85,11 @@ it("doubts a call unless the season publishes its calls", () => {
     undefined,
   ]);
 });
+
+it("warns of private text and minutes whose session's file has been renamed", () => {
+  const names = ["1-new.md", "members-only/1-old.md", "members-only/minutes/1-old.md", "members-only/minutes/1-new.md"];
+  const found = names.map((fileName) => ({ fileName, source: fileName === "1-new.md" ? session("One.") : "Words." }));
+  expect(readSeason(undefined, "club", found, registry).problems.map(({ message }) => message.split(" ")[0])).toEqual(
+    names.slice(1, 3),
+  );
+});

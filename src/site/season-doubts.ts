@@ -119,7 +119,7 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
     const omitted = extractKeptLines(text).filter((line) => !isImportedLinePublic(line, file.fileName));
     const lines = text.split("\n").map((line) => (omitted.includes(line) ? "" : line));
     const shown = lines.join("\n");
-    const linking = (/\]\(|\]\[|\]:|\[\[/.test(shown) ? readInlines(shown) : [])
+    const linking = (shown.includes("[") ? readInlines(shown) : [])
       .filter((link) => leadsToPrivate(link, shown))
       .map(({ from }) => shown.slice(0, from).split("\n").length - 1)
       .filter((line) => !lines[line]?.includes(publicComment));

@@ -100,7 +100,10 @@ const quotedLettersMin = 24;
 
 function repeats(text: string, taggedLines: ReadonlySet<string>): boolean {
   const letters = taggedLines.size === 0 ? "" : lettersAndDigits(text);
-  return taggedLines.has(letters) || [...taggedLines].some((each) => each.length >= quotedLettersMin && letters.includes(each));
+  return (
+    taggedLines.has(letters) ||
+    [...taggedLines].some((each) => each.length >= quotedLettersMin && letters.includes(each))
+  );
 }
 
 /** An answer settles a guess. A tag or a comment is no guess, except in a listing. */

@@ -3,12 +3,12 @@
 import { parse, stringify } from "yaml";
 import { isObject } from "../../base/json";
 import { findFrontMatter } from "../markdown/front-matter";
+import type { ParsedSession, Season } from "../model/session";
 import { detailsFile } from "../publishing/audience";
 import { type Location, publicPart, splitLocation, withheldText } from "../publishing/location";
 import { dayOffWithoutReason } from "../schedule/days-off";
 import { quoted, setField } from "../session/edit-front-matter";
 import { extractKeptLines, fenceKeptLines, setKeptLines } from "../session/kept-lines";
-import type { ParsedSeason } from "./read-season";
 
 /** The other fields in which a schedule may give a call. */
 export const callFields = ["description", "title", "when", "presenter", "slides", "recording"] as const;
@@ -108,7 +108,9 @@ export function detailsSection({ notes = [], calls = [] }: FileDetails = {}): st
 }
 
 /** Gives members the calls that are kept out of Git. A field added to the text would shift the lines below it. */
-export function withStoredCalls(parsed: ParsedSeason, details: Details): ParsedSeason {
+export function withStoredCalls<
+  Parsed extends { readonly season: Season; readonly sessions: readonly ParsedSession[] },
+>(parsed: Parsed, details: Details): Parsed {
   if (Object.keys(details).length === 0) return parsed;
   const restore = <Part extends Location & { readonly publicVersion?: Location }>(part: Part, name: string): Part => {
     const stored = details[name];

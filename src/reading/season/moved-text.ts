@@ -75,8 +75,8 @@ function lineFor({ below, above, gap = 0 }: Place, lines: readonly string[]): nu
   return Math.min(previous + 1 + gap, next < 0 ? lines.length : next);
 }
 
-const topLevelKeys = (lines: readonly string[]): ReadonlySet<string> =>
-  new Set(lines.flatMap((line) => /^\w+(?=:)/.exec(line) ?? []));
+const topLevelKeys = (lines: readonly string[]): readonly string[] =>
+  lines.flatMap((line) => /^\w+(?=:)/.exec(line) ?? []);
 
 /**
  * Returns a text with its moved passages back in place. Those that have lost their place go at the end, as do the
@@ -88,7 +88,7 @@ export function withMovedText(text: string, moved: string, placesFields = true):
   const lines = withLineFeeds(text).split("\n");
   const fields = topLevelKeys(findFrontMatter(text)?.yaml.split("\n") ?? []);
   const isRewritten = ({ lines: own, replaces = [] }: Passage): boolean =>
-    !topLevelKeys(own).difference(topLevelKeys(replaces)).isDisjointFrom(fields);
+    topLevelKeys(own).some((key) => fields.includes(key) && !topLevelKeys(replaces).includes(key));
   const placed = passages.map((passage) => ({
     ...passage,
     at: passage.isField && (!placesFields || isRewritten(passage)) ? undefined : lineFor(passage, lines),

@@ -5,7 +5,7 @@ import { writeMinutes } from "../../../src/reading/minutes/write-minutes";
 import { sharedQuestionId } from "../../../src/reading/model/point-header";
 import { notesBehindMinutes, readSharedNotes } from "../../../src/site/published-note-files";
 import { clubFolder, type Files, readClub, reading, season, session } from "./club-folder";
-import { publishable, publishableAfterMove } from "./publishable";
+import { publishableAfterMove } from "./publishable";
 
 const notes = (text: string, id?: string): string =>
   `${id ? `---\nidsrg: ${id}\n---\n\n` : ""}## Note ^n-1\n\n${text}\n`;

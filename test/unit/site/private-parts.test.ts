@@ -1,4 +1,4 @@
-// Once a season's private text has moved, what belongs to it stays off the website, even if the organiser keeps a link to it.
+// Once a season's private text has moved, what belongs to it stays off the website, even if a link to it stays.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";

@@ -2,7 +2,6 @@
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { readGuideFile, refusePrivateGuide } from "../../../src/cli/papers/guide-file";
-import { mergeSeasonCopy } from "../../../src/reading/season/season-copies";
 import { renderRemarks } from "../../../src/reading/remarks/reading-remarks";
 import { readSeasonFolder } from "../../../src/site/read-season-folder";
 import { registry } from "./club-folder";

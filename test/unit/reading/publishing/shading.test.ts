@@ -1,4 +1,5 @@
-// The author's page shades what has moved to the members-only folder. Words that start with "qq" are private, and those with "zz" are public.
+// The author's page shades what has moved to the members-only folder. Words that start with "qq" are private, and
+// those with "zz" are public.
 import { expect, it } from "vitest";
 import { checkGuide } from "../../../../src/reading/guide-check/check-guide";
 import { addNotes, readNotes } from "../../../../src/reading/notes/notes";

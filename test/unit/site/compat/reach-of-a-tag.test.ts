@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { withoutComments } from "../../../../src/reading/publishing/comments";
 import { hasPrivateTag } from "../../../../src/reading/publishing/privacy";
 import { isPrivateFile, withoutTaggedSeasonText } from "../../../../src/site/compat/private-files";
-import { withheldLines, withoutNewPrivateText, withoutPrivateText } from "../../../../src/site/compat/private-text";
+import { withheldLines, withoutPrivateText } from "../../../../src/site/compat/private-text";
 import { cue, expectOnlyPublicWords, lines, wordsKept } from "./public-words";
 
 const table = "¦ x ¦|¦---¦|¦ y ¦";
@@ -258,10 +258,11 @@ describe("a whole file", () => {
     (source) => expect(isPrivateFile(lines(source))).toBe(false),
   );
 
-  it.each(["# x||Tags: #private||y", "![](banner.png)||<!-- y -->||# x||Tags: #private", "---|id: x|---|x||y||z||***||#private"])(
-    "is private by the outlying tag of %s",
-    (source) => expect(isPrivateFile(lines(source))).toBe(true),
-  );
+  it.each([
+    "# x||Tags: #private||y",
+    "![](banner.png)||<!-- y -->||# x||Tags: #private",
+    "---|id: x|---|x||y||z||***||#private",
+  ])("is private by the outlying tag of %s", (source) => expect(isPrivateFile(lines(source))).toBe(true));
 
   it("keeps a season's settings, but not its text, if it has an outlying tag", () => {
     expect(withoutTaggedSeasonText(lines("---|id: a|---|x||***||#private"))).toBe(lines("---|id: a|---|"));

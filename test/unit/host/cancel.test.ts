@@ -23,6 +23,7 @@ vi.mock("../../../src/site/publishing", () => ({
     write: async () => world.disk.put(`${out}/index.html`, "Words."),
   }),
   movePrivateText: async () => [],
+  undoMove: () => {},
   keepOutOfGit: async () => [],
   objectionToPages: async () => undefined,
   workflowPath: "site.yml",

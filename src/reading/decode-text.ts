@@ -44,9 +44,3 @@ export function encodingWarning(bytes: Uint8Array): string | undefined {
   const encoding = guessedEncoding(bytes);
   return encoding && `This file is not UTF-8, and was read as ${encoding}. If names look wrong, save it as UTF-8.`;
 }
-
-/** Returns every text that a file may hold, for a search that a wrong guess must not defeat. */
-export const possibleTexts = (bytes: Uint8Array): readonly string[] =>
-  guessedEncoding(bytes) === undefined
-    ? [decodeText(bytes)]
-    : ["utf-8", ...codePages].map((encoding) => legacyHookDecode(bytes, encoding));

@@ -47,19 +47,11 @@ function endOfMark(lines: readonly string[], line: number): number | undefined {
   }
   if (text.split("%%").length % 2 === 0) return find((each) => each.includes("%%")) + 1 || undefined;
   if (!text.includes("<!--")) return undefined;
+  const closing = text.includes("-->") ? line : find((each) => each.includes("-->"));
+  if (closing < 0) return undefined;
   // An arrow or an inner comment ends a comment sooner than its author meant.
-  const next = text.includes("-->")
-    ? find((each) => each.includes("<!--") || /^#+ /.test(each))
-    : find((each) => each.includes("-->")) + 1;
-  const limit = next > 0 ? next : lines.length;
-  const rest = lines.slice(limit).findIndex((each) => each.includes("<!--") || /^#+ /.test(each));
-  const last = lines.findLastIndex(
-    (each, at) =>
-      at < (text.includes("-->") ? limit : rest < 0 ? lines.length : limit + rest) &&
-      at >= line &&
-      each.includes("-->"),
-  );
-  return last < 0 ? undefined : last + 1;
+  const next = lines.findIndex((each, at) => at > closing && (each.includes("<!--") || /^#+ /.test(each)));
+  return lines.slice(0, next < 0 ? undefined : next).findLastIndex((each) => each.includes("-->")) + 1;
 }
 
 /** A mark with no text of its own, or a sentence that introduces something, is about what follows. */
@@ -97,7 +89,7 @@ export function extentOf(source: string, line: number): Extent {
   if (marked !== undefined && marked > own.end)
     return { start: own.start, end: Math.max(marked, around(marked - 1).end) };
   const below = lines.findIndex((each, at) => at >= own.end && hasText(each));
-  if (below < 0 || (!pointsBelow(lines[own.end - 1] ?? "") && !/^<!-- point:/.test(lines[line] ?? ""))) return own;
+  if (below < 0 || (!pointsBelow(lines[own.end - 1] ?? "") && !lines[line]?.startsWith("<!-- point:"))) return own;
   return {
     start: own.start,
     end: blocks.find(({ kind, start }) => kind === "list" && start === below)?.end ?? around(below).end,

@@ -96,7 +96,8 @@ export function withMovedText(text: string, moved: string, placesFields = true):
   const result = lines.map((line): readonly string[] => [line]).concat([[]]);
   for (const { at, replaces = [], lines: own } of placed.toReversed()) {
     if (at === undefined) continue;
-    if (replaces.every((line, offset) => lines[at + offset] === line)) result.fill([], at, at + replaces.length);
+    const isUnedited = replaces.every((line, offset) => lines[at + offset] === line);
+    if (isUnedited) result.splice(at, replaces.length, ...replaces.map(() => []));
     result[at] = [...own, ...(result[at] ?? [])];
   }
   const lost = placed.flatMap(({ at, isField, lines: own }) =>

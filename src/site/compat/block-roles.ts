@@ -9,9 +9,7 @@ import { withoutComments } from "./comments";
 import { hasPrivateTag } from "../../reading/publishing/privacy";
 import { hasRangeMark, hasRangeStart } from "./private-ranges";
 
-export const pointComment = /^\s*<!--\s*point:\s*([\w.-]+?)(\s+answered)?\s*-->\s*$/;
-
-/** More generous than `pointComment`, because minutes that are written by hand may give any status. */
+/** Generous, because minutes that are written by hand may give any status. */
 export const opensPointMinutes = (line: string): boolean => /^\s*<!--\s*point:(?:(?!-->).)*-->\s*$/is.test(line);
 
 export const textOf = ({ start, end }: Block, lines: readonly string[]): string => lines.slice(start, end).join("\n");

@@ -24,9 +24,6 @@ export const hasRangeStart = (text: string): boolean => opening.test(text);
 
 export const hasRangeEnd = (text: string): boolean => closing.test(text);
 
-/** Whether "<!-- private -->" ends a line of text, where it counts as a tag. */
-export const endsInMarkingComment = (line: string): boolean => hasRangeStart(line) && trailingComment.test(line);
-
 export const hasRangeMark = (text: string): boolean => hasRangeStart(text) || hasRangeEnd(text);
 
 /**

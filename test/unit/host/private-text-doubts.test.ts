@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { dirname, join } from "node:path";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import type { PublishRequest } from "../../../src/site/publishing";
+import type * as Publishing from "../../../src/site/publishing";
 import { installationIn } from "../../installation";
 import { Uri } from "../../stand-in/basics";
 import { world } from "../../stand-in/vscode";
@@ -12,8 +12,8 @@ import { folderWith } from "../site/publishable";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
 vi.mock("../../../src/site/publishing", async (original) => {
-  const publishing = await original<typeof import("../../../src/site/publishing")>();
-  const prepareSite = (request: PublishRequest) =>
+  const publishing = await original<typeof Publishing>();
+  const prepareSite = (request: Publishing.PublishRequest) =>
     publishing.prepareSite({ ...request, installation: installationIn(dirname(request.out)) });
   return { ...publishing, prepareSite };
 });

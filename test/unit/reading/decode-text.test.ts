@@ -1,6 +1,6 @@
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { decodeText, decodeWebPage, encodingWarning, possibleTexts } from "../../../src/reading/decode-text";
+import { decodeText, decodeWebPage, encodingWarning } from "../../../src/reading/decode-text";
 import { readSources } from "../../source-files";
 
 const english = "The leader sends the entry to the followers, and waits for the majority. ";
@@ -33,7 +33,6 @@ describe("a file", () => {
     const bytes = Buffer.concat([Buffer.from("Presenter,Title\n"), Buffer.from(hex, "hex")]);
     expect(decodeText(bytes)).toBe(`Presenter,Title\n${text}`);
     expect(encodingWarning(bytes)?.toLowerCase()).toContain(`read as ${encoding}.`);
-    expect(possibleTexts(bytes)).toContain(decodeText(bytes));
   });
 
   it.each([

@@ -212,6 +212,12 @@ test("a note to myself is masked from its first letter, and a session's private 
   const meeting = page.getByRole("region", { name: "Meeting" });
   const line = page.locator("#meeting-line");
   const mask = (field: Element) => getComputedStyle(field).getPropertyValue("-webkit-text-security");
+  await meeting
+    .getByRole("note")
+    .getByText(/\.md:\d+: This is tagged as private/)
+    .waitFor();
+  expect(await meeting.innerText()).not.toContain("What if the seal is lost?");
+  expect(await findings(page, "a meeting on a session with private text")).toEqual([]);
   await meeting.getByRole("button", { name: "Note to myself" }).click();
   await page.keyboard.type("T");
   expect(await line.evaluate(mask)).toBe("disc");
@@ -233,7 +239,9 @@ test("a note to myself is masked from its first letter, and a session's private 
   await eventually(file).not.toMatch(/chair|aside/);
   expect(file()).toContain(minutes);
   expect(await meeting.getByRole("listitem").allTextContents()).toEqual(["Agreed"]);
-  expect(sent("movePrivateText")).toEqual([]);
+  await page.keyboard.press("Escape");
+  await meeting.getByRole("button", { name: "Move private text…" }).click();
+  await eventually(() => sent("movePrivateText")).toHaveLength(1);
 });
 
 test("a leader who only talks leaves no backlog, and a question from the floor does not cost a stop its run", async () => {
@@ -252,12 +260,12 @@ test("a leader who only talks leaves no backlog, and a question from the floor d
   await press("Reveal");
   await meeting.getByText("It can vote twice.").waitFor();
   await editor.settled();
-  expect(file(), "so far, this could be a rehearsal").not.toContain("## Minutes");
+  expect(file(), "so far, this could be a rehearsal").not.toContain(" answered -->");
   await press("Next: Recap");
   await page.keyboard.type("To do: try it\n");
   await eventually(() => file().match(/ answered -->\n### .*/g)).toEqual([
-    " answered -->\n### What if the seal is lost?",
     " answered -->\n### Gus asks: does etcd do this?",
+    " answered -->\n### What if the seal is lost?",
   ]);
   expect(await meeting.innerText()).not.toContain("Still open");
 });

@@ -199,6 +199,7 @@ test("an organiser collects three questions, takes minutes and publishes them, a
   await line().press("ArrowUp");
   await eventually(() => minutes().inputValue()).toContain("another laptop");
   await reader.getByRole("button", { name: "Next question" }).click();
+  await line().pressSequentially("Only stale ones.\n");
   await line().press("ArrowUp");
   await minutes().fill(typed);
 
@@ -234,7 +235,9 @@ test("an organiser collects three questions, takes minutes and publishes them, a
   await dialog.getByRole("checkbox", { name: "Recap" }).check();
   await dialog.getByRole("button", { name: "Add and update the site" }).click();
   await eventually(timesWritten).toBe(3);
-  expect(readReal("site/sessions/spring/s1.html")).toMatch(/^(?=[^]*Asked by Dana Lee)[^]*Not measured<\/li>/);
+  expect(readReal("site/sessions/spring/s1.html")).toMatch(
+    /^(?=[^]*Dana Lee asks: And a hot key)[^]*Not measured<\/li>/,
+  );
 });
 
 test("a member's exported notes reach their own season while another is open", async () => {

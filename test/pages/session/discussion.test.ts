@@ -273,7 +273,7 @@ test("questions for the group are not lost while earlier ones are saved", async 
     intercept: {
       group: () => ({ name: "Tuesday Papers", canAddToAgenda: true, member: "Noor" }),
       changeNote: () => slow,
-      addPoints: () => slow,
+      syncMinutes: async () => slow.then(() => ({ minutes: {} })),
     },
   });
   const delaySaves = (): void => void (slow = new Promise<void>((resolve) => (release = resolve)));

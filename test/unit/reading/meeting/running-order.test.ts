@@ -487,7 +487,6 @@ Why?
 
 - Unfair
 - To do: Noor: measure it
-- A doubt #private
 `;
   const files = [source, front(2, "presenter: Noor\n")].map((text, at) => ({
     fileName: `${at + 1}-s.md`,
@@ -580,7 +579,7 @@ Why?
     expect(stop?.run?.target).toMatchObject({ lab: "raft-figures", scenario: "joint" });
   });
 
-  it("ends in a recap without private lines, even if the PDF is not open", () => {
+  it("ends in a recap of the minutes, even if the PDF is not open", () => {
     const stops = orderOf(agenda.questions, { paper: undefined });
     const recap = recapOf(stops, agenda.minuted, (id) => agenda.minutes[id] ?? noMinutes);
     expect(recapMessage({ ...agenda, group: "Club" }, recap, (id) => `/${id}`).split("\n\n")).toEqual([

@@ -10,6 +10,7 @@ import { columnNames, withPublicColumn } from "../importer/public-lines";
 import { readGroupPage } from "../importer/read-page";
 import { seasonFolderName } from "../importer/session-files";
 import { findDifferences, followSheet } from "../reading/planner/differences";
+import { findMeeting } from "../reading/planner/plan";
 import { describeDoubleBookings } from "../reading/planner/review-plan";
 import { passesGate } from "../reading/publishing/gate";
 import { withoutSyntaxComments } from "../reading/publishing/comments";
@@ -19,7 +20,7 @@ import type { Season } from "../reading/model/session";
 import { isSessionFile } from "../reading/session/session-file";
 import type { FileTexts } from "../importer/season/file-access";
 import { type Conflict, planImport, readEarlierImport } from "../importer/season/plan";
-import { storedChanges } from "../importer/season/private-details";
+import { hasMovedText, storedChanges } from "../importer/season/private-details";
 import { hereAndNow, type ImportSource, readPinned } from "../importer/season/source";
 import { mergedTable } from "../importer/season/table";
 import { localFiles } from "../site/local-files";
@@ -75,10 +76,16 @@ export async function writeSeason(
   const parse = (texts: FileTexts): Season => parseSeason(folder, texts);
   const table = mergedTable(merge, { season: season ?? parse(new Map()), parse, now: Date.now() }, now.place);
   const sheet = sheetOf(page, merge.keys, table.plan.zone);
-  const plan = usesSheet ? followSheet(table.plan, sheet) : table.plan;
-  const texts = table.filesWith(plan, usesSheet ? table.conflicts : []);
+  // The sheet may still have the text that was moved out of a file, so that file never follows it.
+  const isMoved = (name: string): boolean => hasMovedText(merge.onDisk, name);
+  const followed = usesSheet ? followSheet(table.plan, sheet) : table.plan;
+  const meetings = followed.meetings.map((each) => (isMoved(each.key) && findMeeting(table.plan, each.key)) || each);
+  const plan = { ...followed, meetings };
+  const taken = table.conflicts.filter(({ name }) => usesSheet && !isMoved(name));
+  const texts = table.filesWith(plan, taken);
   const { texts: written, notice } = storedChanges(merge.onDisk, texts);
-  const isMarked = (name: string): boolean => [merge.stored, texts].some((files) => hasPrivateText(files.get(name)));
+  const isMarked = (name: string): boolean =>
+    isMoved(name) || [merge.stored, texts].some((files) => hasPrivateText(files.get(name)));
   const marked = plan.meetings.filter(({ key }) => isMarked(key));
   const conceal = (quote: string): string =>
     marked.some(({ title, short }) => [title, short].includes(quote.slice(1, -1))) ? privatePlaceholder : quote;
@@ -89,7 +96,10 @@ export async function writeSeason(
         ? `  Session ${meeting.number}: ${field} ${privatePlaceholder}`
         : `  ${text.replaceAll("\n", "; ")}`;
     }),
-    ...(usesSheet ? [] : describeConflicts(table.conflicts, isMarked)),
+    ...describeConflicts(
+      table.conflicts.filter((each) => !taken.includes(each)),
+      isMarked,
+    ),
   ];
   editFiles([...written].map(([name, after]) => ({ path: join(folder, name), before: merge.onDisk.get(name), after })));
   const report = [

@@ -1,6 +1,7 @@
 // Proposes the lines that go with a doubtful one. The organiser sees the proposal before anything is moved.
 import { allBlocks, type Block, readIntendedBlocks } from "../reading/markdown/block-model";
 import { findFrontMatter } from "../reading/markdown/front-matter";
+import { opensMinutes } from "../reading/publishing/minutes-title";
 
 /** 0-based lines. `end` is exclusive. */
 export type Extent = Pick<Block, "start" | "end">;
@@ -79,7 +80,9 @@ export function extentOf(source: string, line: number): Extent {
     if (block?.kind === "row" && holding.find(({ kind }) => kind === "table")?.start === at)
       return holding.find(({ kind }) => kind === "table") ?? block;
     if (block?.kind !== "heading") return block ?? { start: at, end: at + 1 };
-    const next = blocks.find((each) => each.kind === "heading" && each.start > at && each.level <= block.level);
+    // The sections below minutes, such as “Decisions”, may be minutes too.
+    const level = opensMinutes(block.text) && block.level <= 2 ? 0 : block.level;
+    const next = blocks.find((each) => each.kind === "heading" && each.start > at && each.level <= level);
     const end = next?.start ?? lines.length;
     // A comment directly above a heading is that heading's syntax.
     return { start: block.start, end: next && /^<!--.*-->$/.test(lines[end - 1] ?? "") ? end - 1 : end };

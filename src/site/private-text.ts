@@ -95,7 +95,7 @@ export function redactSeason(
     const signed = extractKeptLines(text).every(isKept) ? text : filterKeptLines(text, isKept);
     return withHashedFormerTitles(mayPublish(written, "names") ? signed : withoutNames(signed));
   };
-  const minuted = written.sessions.filter(({ hasMinutesFile, isPrivate }) => hasMinutesFile && !isPrivate);
+  const minuted = written.sessions.filter(({ minutesFile, isPrivate }) => minutesFile && !isPrivate);
   const unminuted = minuted.filter((session) => !publishesMinutesOf(written, session, now));
   const minutes = ignored.filter(({ fileName }) =>
     minuted.some((session) => !unminuted.includes(session) && minutesFileOf(session.fileName) === fileName),

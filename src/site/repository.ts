@@ -26,6 +26,7 @@ export async function keepOutOfGit(folders: readonly string[], unsaved: readonly
     const project = projectRootOf(folder);
     if (!isInRepository(resolve(project)) && !existsSync(join(project, workflowPath))) continue;
     const isSaved = !unsaved.some((file) => resolve(dirname(file)) === resolve(folder));
+    ignoreMembersOnly(folder);
     messages.push(isSaved ? await moveDetails(folder) : undefined, await ignorePapers(project));
   }
   return [...new Set(messages.flatMap((message) => message || []))];
@@ -41,11 +42,16 @@ async function moveDetails(folder: string): Promise<string> {
   return notice && `${folder}: ${notice}`;
 }
 
+/** The folder may have been made by hand. */
+function ignoreMembersOnly(parent: string): void {
+  const path = join(parent, ignoreFile.name);
+  if (existsSync(dirname(path)) && !existsSync(path)) editFiles([{ path, before: undefined, after: ignoreFile.text }]);
+}
+
 async function ignorePapers(project: string): Promise<string | undefined> {
   const papers = `papers/${membersOnlyFolder}`;
   if (!existsSync(join(project, papers))) return undefined;
-  const path = join(project, "papers", ignoreFile.name);
-  if (!existsSync(path)) editFiles([{ path, before: undefined, after: ignoreFile.text }]);
+  ignoreMembersOnly(join(project, "papers"));
   if (!(await isTracked(project, `:(icase)${papers}/*.pdf`))) return undefined;
   return `Git already tracks the PDFs in ${papers}. To stop that, run “git rm --cached ${papers}/*.pdf”.`;
 }

@@ -2,10 +2,10 @@
 // texts. This module turns those into the *stored* texts, in which such details are in the ignored folder, and back.
 import { escapeRegExp, lettersAndDigits } from "../../base/text";
 import { findFrontMatter } from "../../reading/markdown/front-matter";
-import { detailsFile, ignoreFile, membersOnlyFolder } from "../../reading/publishing/audience";
+import { detailsFile, ignoreFile, membersOnlyFolder, movedTextFileOf } from "../../reading/publishing/audience";
 import { type CallTest, callTest, definiteCallTest } from "../../reading/publishing/calls";
 import { joinLocation, type Location, publicPart, splitLocation } from "../../reading/publishing/location";
-import { hasPrivateTag } from "../../reading/publishing/privacy";
+import { hasPrivateTag, withoutPrivateTags } from "../../reading/publishing/privacy";
 import { dayOffWithoutReason } from "../../reading/schedule/days-off";
 import {
   callFields,
@@ -34,13 +34,18 @@ const records = [correctionsFileName, pageFileName];
 const ignored = (name: string): string => `${membersOnlyFolder}/${name}`;
 const isSeasonText = (name: string): boolean => /^[^/]+\.md$/i.test(name) && name !== pageFileName;
 
+/** Whether private text has been moved out of one of the season's own files. */
+export const hasMovedText = (stored: FileTexts, name: string): boolean =>
+  isSeasonText(name) && Boolean(stored.get(movedTextFileOf(name)));
+
 /** Reads the files called `names`, season.md, the records of the last import and the members-only files. */
 export async function readStored<Location>(
   files: FileAccess<Location>,
   folder: Location,
   names: readonly string[] = [],
 ): Promise<FileTexts> {
-  const all = new Set(["season.md", ...names, ...records, ...records.map(ignored), detailsFile, ignoreFile.name]);
+  const own = ["season.md", ...names, ...records];
+  const all = new Set([...own, ...own.map(ignored), detailsFile, ignoreFile.name]);
   const read = async (name: string) => ({ name, text: await files.read(files.join(folder, name)) });
   const texts = await Promise.all([...all].map(read));
   return new Map(texts.flatMap(({ name, text }) => (text === undefined ? [] : [[name, text]])));
@@ -186,6 +191,16 @@ function splitFile(name: string, whole: string, rules: Rules): readonly [string,
   ];
 }
 
+/** Whether a page still has a line or a field's value that has since been made private. */
+function quotesMovedText(page: string, stored: FileTexts): boolean {
+  const letters = lettersAndDigits(page);
+  return [...stored.keys()]
+    .filter((name) => hasMovedText(stored, name))
+    .flatMap((name) => stored.get(movedTextFileOf(name))?.split("\n") ?? [])
+    .map((line) => lettersAndDigits(withoutPrivateTags(line).replace(/^[ -]*\w+:/, "")))
+    .some((line) => line.length > 2 && letters.includes(line));
+}
+
 export interface StoredChanges {
   /** The files to write, in an order in which an interruption loses and exposes nothing. */
   readonly texts: FileTexts;
@@ -216,16 +231,17 @@ export function storedChanges(stored: FileTexts, whole: FileTexts): StoredChange
     if (Object.keys(entry).length > 0) details.set(name, entry);
     else details.delete(name);
   }
-  if (rules.isPagePrivate && stored.get(pageFileName)) moved.push(pageFileName);
+  const isPagePrivate = rules.isPagePrivate || quotesMovedText(whole.get(pageFileName) ?? "", stored);
+  if (isPagePrivate && stored.get(pageFileName)) moved.push(pageFileName);
   const hasDetails = details.size > 0 || stored.has(detailsFile);
   const isDetailsChanged = JSON.stringify([...details]) !== JSON.stringify(Object.entries(before));
   const texts = changed([
-    ...((hasDetails || rules.isPagePrivate) && !stored.has(ignoreFile.name)
+    ...((hasDetails || isPagePrivate) && !stored.has(ignoreFile.name)
       ? [[ignoreFile.name, ignoreFile.text] as const]
       : []),
     ...(isDetailsChanged ? [[detailsFile, formatDetails(Object.fromEntries(details))] as const] : []),
     ...own,
-    ...storedRecords(stored, whole, own, rules),
+    ...storedRecords(stored, whole, own, { ...rules, isPagePrivate }),
   ]);
   return { texts, notice: moved.length > 0 ? movedNotice : "" };
 }

@@ -6,7 +6,6 @@ import { guideAuthor } from "../model/point-header";
 import type { Season, Session } from "../model/session";
 import { mayPublish } from "../publishing/audience";
 import { describeDoubt, findDoubts } from "../publishing/gate";
-import { opensMinutes } from "../publishing/minutes-title";
 import { withoutNames } from "../publishing/names";
 import type { PublicSeason } from "../publishing/privacy";
 import { withdrawnQuestions } from "./withdrawn-minutes";
@@ -18,22 +17,16 @@ const DAY_LEAD_MS = 14 * 3_600_000;
 export const hasBegun = ({ meeting = "" }: Session, now: number): boolean =>
   (parseInstant(meeting) ?? (parseDay(meeting) ?? now) - DAY_LEAD_MS) <= now;
 
-/** Omits each "## Minutes" as a whole. The other lines keep their numbers. Throws if any of them look like minutes. */
+/** Omits the file of minutes. The other lines keep their numbers. Throws if any of them look like minutes. */
 function withoutMinutes<S extends Session>(session: S): S {
-  const { bodyLine, fileName } = session;
-  const headings = session.sections.filter(({ level, folded, replacedBy }) => level <= 2 && !folded && !replacedBy);
-  const written = splitIntoLines(session.body);
-  const isKept = ({ line }: { readonly line: number }): boolean => {
-    const heading = headings.findLast((each) => each.line <= line);
-    // A page demotes "# Minutes", whose author may count the sections below it as minutes too.
-    return !heading || !opensMinutes(heading.title) || !written[heading.line - bodyLine]?.startsWith("## ");
-  };
-  const lines = written.map((text, at) => (isKept({ line: bodyLine + at }) ? text : ""));
+  const { bodyLine, fileName, minutesFile: { start, end } = { start: 0, end: 0 } } = session;
+  const isKept = ({ line }: { readonly line: number }): boolean => line < start || line >= end;
+  const lines = splitIntoLines(session.body).map((text, at) => (isKept({ line: bodyLine + at }) ? text : ""));
   const body = lines.join("\n");
   const doubt = findDoubts(body, { withholdsMinutes: true }).find(({ kind }) => kind === "minutes");
   if (doubt) {
     const place = describeDoubt(fileName, { ...doubt, line: bodyLine + doubt.line });
-    throw new Error(`${place} Move it under the heading “## Minutes”, or end the line with <!-- public -->.`);
+    throw new Error(`${place} Run Move Private Text, or end the line with <!-- public -->.`);
   }
   return { ...session, body, sections: session.sections.filter(isKept), points: session.points.filter(isKept) };
 }

@@ -52,15 +52,15 @@ function withMinutes(source: string, change: MinutesChange): string {
 }
 
 /**
- * Separates a file's "## Minutes" from the rest of it. The minutes are empty if their heading may cover more than that
- * section, because the rest would then no longer look like minutes.
+ * Separates a file's "## Minutes" from the rest of it. The minutes are empty unless they end the file, because what
+ * follows them may be minutes too, and would no longer look like it.
  */
 export function splitMinutes(file: string): { readonly minutes: string; readonly rest: string } {
   let minutes = "";
   const rest = keepingLineEndings(file, (source) => {
     const lines = source.split("\n");
     const section = findMinutes(lines);
-    if (!section || !lines[section.start]?.startsWith("## ") || lines[section.end]?.includes(":::")) return source;
+    if (!section || !lines[section.start]?.startsWith("## ") || section.end < lines.length) return source;
     minutes = `${lines.slice(section.start, section.end).join("\n").trimEnd()}\n`;
     return lines.toSpliced(section.start, section.end - section.start).join("\n");
   });

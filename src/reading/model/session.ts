@@ -282,8 +282,8 @@ export interface Session {
   readonly publicVersion?: Session;
   /** What keeps its files from going out. Its public version then has none of its own prose. */
   readonly doubts?: readonly FileDoubt[];
-  /** Set if the body ends in minutes that have a file of their own, in the members-only folder. */
-  readonly hasMinutesFile?: true;
+  /** The lines that come from the session's file of minutes, in the members-only folder. `end` is exclusive. */
+  readonly minutesFile?: { readonly start: number; readonly end: number };
   /** Set if the whole file is private. Its public version is then blank. */
   readonly isPrivate?: true;
   readonly fileName: string;

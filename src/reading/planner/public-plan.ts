@@ -1,10 +1,12 @@
 // The way out for the planner's rows, which may have unsaved edits. They go to the organiser's own sheet, so they keep
 // their calls and extra columns.
-import { findMeeting, meetingTexts, type Plan, type PlannedMeeting } from "./plan";
+import { findMeeting, type MeetingText, meetingTexts, type Plan, type PlannedMeeting } from "./plan";
 import { readPlan } from "./read-plan";
 import type { Season } from "../model/session";
+import { movedTextFileOf } from "../publishing/audience";
 import { doubtReasons, findDoubts, refuseDoubts } from "../publishing/gate";
-import { type Public, publicSeason } from "../publishing/privacy";
+import { publicPart } from "../publishing/location";
+import { hasPrivateTag, type Public, publicSeason } from "../publishing/privacy";
 
 /** `saved` is the meeting as its owner sees it, with any text that has been moved out, and `shown` is its file's. */
 function withoutMovedText(meeting: PlannedMeeting, saved: PlannedMeeting, shown: PlannedMeeting): PlannedMeeting {
@@ -25,6 +27,24 @@ function refuseMarks(meeting: PlannedMeeting, row: number): void {
   const doubts = findDoubts(texts.join("\n\n"));
   const mark = doubts.find(({ kind }) => kind === "tag" || kind === "comment");
   if (mark) throw new Error(`Meeting ${row + 1}: ${doubtReasons[mark.kind]}`);
+}
+
+/** Throws if an edit would write text that has been moved out of a file back into it. */
+export function refuseEditsOfMovedText(base: Plan, plan: Plan, season: Season): void {
+  const shown = readPlan(publicSeason(season), [plan.zone], 0);
+  for (const { fileName, doubts, isPrivate } of season.sessions) {
+    const [was, now, open] = [base, plan, shown].map((each) => findMeeting(each, fileName));
+    if (doubts || isPrivate || !was || !now || !open) continue;
+    const isMoved = (field: MeetingText): boolean => {
+      const text = was[field] ?? "";
+      if (field === "notes") return hasPrivateTag(text);
+      // A call is kept apart when it is written.
+      return field !== "call" && publicPart(text) === text && text !== (open[field] ?? "");
+    };
+    const field = [...meetingTexts, "notes" as const].find((each) => now[each] !== was[each] && isMoved(each));
+    if (field)
+      throw new Error(`Meeting ${was.number} has a private “${field}”. Edit it in ${movedTextFileOf(fileName)}.`);
+  }
 }
 
 /**

@@ -94,12 +94,11 @@ export function withMovedText(text: string, moved: string, placesFields = true):
     at: passage.isField && (!placesFields || isRewritten(passage)) ? undefined : lineFor(passage, lines),
   }));
   const result = lines.map((line): readonly string[] => [line]).concat([[]]);
-  for (const { at, replaces = [], lines: own } of placed.toReversed()) {
-    if (at === undefined) continue;
-    const isUnedited = replaces.every((line, offset) => lines[at + offset] === line);
-    if (isUnedited) result.splice(at, replaces.length, ...replaces.map(() => []));
-    result[at] = [...own, ...(result[at] ?? [])];
-  }
+  for (const { at, replaces = [] } of placed)
+    if (at !== undefined && replaces.every((line, offset) => lines[at + offset] === line))
+      result.fill([], at, at + replaces.length);
+  for (const { at, lines: own } of placed.toReversed())
+    if (at !== undefined) result[at] = [...own, ...(result[at] ?? [])];
   const lost = placed.flatMap(({ at, isField, lines: own }) =>
     at !== undefined || !own.some(hasText) ? [] : (isField ? own.map((line) => `    ${line}`) : own).join("\n"),
   );

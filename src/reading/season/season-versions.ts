@@ -1,12 +1,13 @@
 // Parses a season's files in three versions: as they are stored, as their owner sees them, and as they may go out.
 import { addToGroup, getOrInsert } from "../../base/maps";
 import { endingInBlankLine } from "../lossless";
+import { splitIntoLines } from "../markdown/block-model";
 import { isQuestionFile, questionFilesOf } from "../meeting/question-files";
 import type { FileDoubt } from "../model/doubt";
 import type { Problem } from "../model/problem";
-import type { LabRegistry, ParsedSession } from "../model/session";
+import type { LabRegistry, ParsedSession, Session } from "../model/session";
 import { detailsFile, mayPublish, minutesFileOf, movedTextFileOf } from "../publishing/audience";
-import { callTest } from "../publishing/calls";
+import { callTest, locationsOf } from "../publishing/calls";
 import { isPrivateFile } from "../publishing/private-files";
 import { remarksFileOf, withRemarks } from "../remarks/attach-remarks";
 import { parseSession } from "../session/parse-session";
@@ -46,6 +47,12 @@ const errorCount = ({ own, sessions }: Version): number =>
 
 const joined = (text: string, ...parts: readonly string[]): string =>
   parts.reduce((all, part) => (part === "" ? all : endingInBlankLine(all) + part), text);
+
+/** Returns no lines unless `text` ends in `ending`. */
+function linesOfEnding(text: string, ending: string): NonNullable<Session["minutesFile"]> {
+  const end = splitIntoLines(text).length;
+  return { start: text.endsWith(ending) ? end - splitIntoLines(ending).length : end, end };
+}
 
 export class SeasonVersions {
   readonly stored: Version;
@@ -148,7 +155,9 @@ export class SeasonVersions {
 
   #findDoubts(): void {
     const { own } = this.stored;
-    const rules = { hasCall: mayPublish(own, "call-links") ? () => false : callTest([], [], own.ask) };
+    const sessions = [...this.stored.sessions.values()].map(({ session }) => session);
+    const locations = locationsOf({ ...own, sessions: [...sessions, ...Object.values(this.details ?? {})] });
+    const rules = { hasCall: mayPublish(own, "call-links") ? () => false : callTest(locations, [], own.ask) };
     for (const file of this.#files.filter(({ fileName }) => !this.#withheld.has(fileName))) {
       const minutes = { fileName: minutesFileOf(file.fileName), source: this.#minutesOf(file.fileName) };
       for (const doubt of [...doubtsIn(file, rules), ...doubtsIn(minutes, rules)])
@@ -185,7 +194,8 @@ export class SeasonVersions {
         texts,
         registry,
       );
-      const flag = this.#minutesOf(fileName) !== "" && { hasMinutesFile: true as const };
+      const minutes = this.#minutesOf(fileName);
+      const flag = minutes !== "" && { minutesFile: linesOfEnding(source, minutes) };
       sessions.set(fileName, { session: { ...withBook(withRemarks(session, texts), own), ...flag }, problems });
     }
     return { own, sessions };

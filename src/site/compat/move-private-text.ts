@@ -7,6 +7,7 @@ import { ideasFileName } from "../../reading/ideas/idea";
 import { propertyIn } from "../../reading/markdown/front-matter";
 import { isQuestionFile } from "../../reading/meeting/question-files";
 import { findMinutes } from "../../reading/minutes/minutes";
+import { withMinutesSection } from "../../reading/minutes/write-minutes";
 import { withdrawnQuestions } from "../../reading/minutes/withdrawn-minutes";
 import {
   ignoreFile,
@@ -25,6 +26,7 @@ import { extractKeptLines } from "../../reading/session/kept-lines";
 import { isRemarksFile } from "../../reading/session/remarks-file";
 import type { SessionFile } from "../../reading/session/session-file";
 import { asPrivateFile, withCallApart } from "../doubts";
+import { extentOf } from "../extent";
 import { listFilesUnder, listFolder, readTextSync } from "../files";
 import { attachedGuideFolders } from "../guide-folders";
 import { importedLineTest } from "../imported-lines";
@@ -99,9 +101,16 @@ class Move {
   }
 }
 
+/** Such a section is part of the minutes above it, and would no longer look like it once they have moved. */
+const continuesMinutes =
+  /^#{1,2} \W*(?:decisions?|action(?:s| items| points)|next steps|attend\w+|present|apologies|outcomes?|to.?dos?|AOB|any other business)\W*$/i;
+
 function splitMinutes(text: string): readonly [rest: string, minutes: string] {
   const lines = text.split("\n");
-  const { start = 0, end = 0 } = findMinutes(lines) ?? {};
+  const section = findMinutes(lines);
+  const start = section?.start ?? 0;
+  let end = section?.end ?? 0;
+  while (section && continuesMinutes.test(lines[end] ?? "")) end = extentOf(text, end).end;
   const rest = lines.toSpliced(start, end - start).join("\n");
   return end === 0
     ? [text, ""]
@@ -114,8 +123,9 @@ function moveMinutes(move: Move, fileName: string, shown: string): string {
   if (minutes === "") return shown;
   const [wholeRest, wholeMinutes] = splitMinutes(withLineFeeds(move.read(fileName)));
   const target = minutesFileOf(fileName);
-  const later = withLineFeeds(move.read(target)).replace(/^\s*## Minutes\n+/, "");
-  const joined = (text: string): string => (later === "" ? text : endingInBlankLine(text) + later);
+  const later = withLineFeeds(move.read(target));
+  const joined = (text: string): string =>
+    splitMinutes(later)[0].trim() === "" ? withMinutesSection(text, later) : endingInBlankLine(text) + later;
   move.set(target, joined(wholeMinutes));
   move.reduce(target, joined(minutes));
   move.set(fileName, wholeRest, minutes.split("\n").filter(Boolean));

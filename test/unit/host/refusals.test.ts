@@ -203,6 +203,15 @@ it.each(["exportSession", "addToCalendar", "exportCalendar", "exportPage"])(
   },
 );
 
+it("a calendar with a call that Git does not have stays out of the group's folder", async () => {
+  const withCall = clubFiles[sessionFile].replace("\nnumber:", "\ncall: https://zoom.us/j/5551234567$&");
+  const { services, screen, disk } = await openClub({ files: { [sessionFile]: withCall } });
+  await openBoats(services);
+  for (const path of ["/club/a.ics", "/reader/a.ics"]) await services.run("idsrg.addToCalendar", { to: uriOf(path) });
+  expect(screen.errors).toEqual([expect.stringContaining("cannot go in the group's folder")]);
+  expect(["/club", "/reader"].map((folder) => "a.ics" in disk.textsUnder(folder))).toEqual([false, true]);
+});
+
 it("an export that fills the disk leaves the file that it was to replace, and says what to do", async () => {
   const { disk, filesWith } = await start({ files: { "/reader/a.html": "The whole of the earlier export" } });
   disk.beforeRequest = (request) => {

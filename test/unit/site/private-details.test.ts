@@ -11,6 +11,7 @@ import { callOf } from "../../../src/reading/publishing/location";
 import { publicSeason, publicSession } from "../../../src/reading/publishing/privacy";
 import { calendar } from "../../../src/reading/schedule/calendar";
 import { fieldsOf, parseDetails } from "../../../src/reading/season/members-only";
+import { textsAfterMove } from "../../../src/reading/season/moved-text";
 import { readSeason } from "../../../src/reading/season/read-season";
 import { redactSeason } from "../../../src/site/private-text";
 import { createLabRegistry } from "../../../src/site/read-labs";
@@ -285,4 +286,25 @@ it("makes the members' papers ignore themselves, and says if Git already tracks 
   expect(club.committed()).not.toContain("tides.pdf");
   club.git("add", "--force", "papers");
   expect(await keepOutOfGit([club.folder])).toEqual([expect.stringContaining("git rm --cached")]);
+});
+
+it("ignores a members-only folder that was made by hand", async () => {
+  const { folder, write, committed, import: importPage } = repository();
+  await importPage("Date,Paper\n2027-01-05,Leases\n2027-01-12,Logs\n");
+  write("members-only/budget.md", "SECRET");
+  await keepOutOfGit([folder]);
+  expect(committed()).not.toContain("SECRET");
+});
+
+it("neither commits nor quotes a sheet's text once it has been made private", async () => {
+  const { folder, read, write, committed, import: importPage } = repository();
+  const sheet = "Date,Paper,Presenter\n2027-01-05,Leases,Zqann\n2027-01-12,Logs,Bo\n";
+  await importPage(sheet);
+  const text = read("1-leases.md");
+  for (const [name, after] of textsAfterMove("1-leases.md", { text, moved: "" }, text.replace(/^presenter.*\n/m, "")))
+    write(name, after);
+  await keepOutOfGit([folder]);
+  expect(committed()).not.toContain("Zqann");
+  const { report } = await writeSeason(importSource(folder, "club.txt", sheet), folder, [], { usesSheet: true });
+  expect(committed() + report + (await importPage(sheet))).not.toContain("Zqann");
 });

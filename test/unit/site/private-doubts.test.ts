@@ -135,3 +135,11 @@ it.each([
 ])("publishes %s without a stop", async (_, text) =>
   expect((await website(text).publish()).words).toEqual(["PLAIN1", "PLAIN2"]),
 );
+
+it.each(["answer", "move"])("the decisions below the minutes go with them, by %s", async (way) => {
+  const site = website(
+    "PLAIN1\n\n## Minutes\n\nWe met.\n\n## Decisions\n\nSECRET leaves.\n\n## Next steps\n\nAsk SECRET.",
+  );
+  await (way === "move" ? site.move() : site.answer("private"));
+  expect((await site.publish()).words).toEqual(["PLAIN1"]);
+});

@@ -1,6 +1,7 @@
 // The commands Export Calendar, Add Meeting to Calendar and Export Reading Group Page, which save a season or session
 // for use in other programs.
 import * as vscode from "vscode";
+import { mayPublish } from "../../../reading/publishing/audience";
 import { withoutCall } from "../../../reading/publishing/location";
 import { publicSeason, publicSession } from "../../../reading/publishing/privacy";
 import { withdrawnQuestions } from "../../../reading/minutes/withdrawn-minutes";
@@ -44,14 +45,16 @@ export async function exportPage(services: FeatureServices, subject: unknown): P
   const notes = (await Promise.all(minuted.map((entry) => gathered.all(entry)))).flat();
   const whole = publicSeason(season.season);
   // The page is made to be committed, so it leaves out what the season keeps out of Git.
-  const keepsCalls = whole.audience === "internal" || whole.publish?.includes("call-links") === true;
-  const shown = keepsCalls ? whole : { ...withoutCall(whole), sessions: whole.sessions.map(withoutCall) };
+  const shown = commitsCalls(whole) ? whole : { ...withoutCall(whole), sessions: whole.sessions.map(withoutCall) };
   const page = (uri: vscode.Uri): string =>
     writeGroupPage(withoutUnpublishedMinutes(shown, notes, Date.now()), (file) =>
       relativePath(uri.path, vscode.Uri.joinPath(folder, file).path),
     );
   await save(page, `${season.name}.md`, { Markdown: ["md"] }, outputUriOf(subject));
 }
+
+const commitsCalls = (season: CalendarOf[0]): boolean =>
+  season.audience === "internal" || mayPublish(season, "call-links");
 
 const refuseSeasonDoubts = ({ season }: SeasonEntry): void =>
   refuseDoubts({ doubts: [season, ...season.sessions].flatMap(({ doubts = [] }) => doubts) });
@@ -69,7 +72,8 @@ async function saveCalendar(
     throw new Error(
       vscode.l10n.t("No session in this season has a date yet. Add a date, then export the calendar again."),
     );
-  await save(text, `${name}.ics`, { [vscode.l10n.t("Calendar")]: ["ics"] }, to);
+  const isPersonal = !commitsCalls(season) && [season, ...sessions].some(({ call }) => call);
+  await save(text, `${name}.ics`, { [vscode.l10n.t("Calendar")]: ["ics"] }, to, isPersonal);
 }
 
 async function save(
@@ -77,9 +81,10 @@ async function save(
   name: string,
   filters: Record<string, string[]>,
   to: vscode.Uri | undefined,
+  isPersonal = false,
 ): Promise<void> {
   const render = (uri: vscode.Uri) => [{ uri, content: typeof text === "string" ? text : text(uri) }];
-  const uri = await saveExport({ name, filters, isPersonal: false, to, render });
+  const uri = await saveExport({ name, filters, isPersonal, to, render });
   if (uri === undefined) return;
   const open = vscode.l10n.t("Open");
   void vscode.window

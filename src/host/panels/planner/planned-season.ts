@@ -7,6 +7,7 @@ import { lastImport, readStored, wholeTexts } from "../../../importer/season/pri
 import { hereAndNow } from "../../../importer/season/source";
 import type { Season } from "../../../reading/model/session";
 import type { FileChange } from "../../../reading/session/edit-front-matter";
+import { refuseEditsOfMovedText } from "../../../reading/planner/public-plan";
 import { readPlan } from "../../../reading/planner/read-plan";
 import { newSeasonChanges, planChanges } from "../../../reading/planner/write-plan";
 import { claimUniqueName, slugify } from "../../../reading/slug";
@@ -56,6 +57,7 @@ export async function saveSeason(entry: SeasonEntry, draft: PlanDraft, staging: 
   const current = (await readStoredSeason(entry)).plan;
   // Parsing puts the keys in one order.
   if (JSON.stringify(planSchema.parse(current)) !== JSON.stringify(planSchema.parse(base))) return "refused";
+  refuseEditsOfMovedText(base, plan, entry.season);
   const folder = vscode.Uri.parse(entry.folder, true);
   const write = pending
     ? await prepareImport(await tableContext(folder, base, entry.season), pending, plan)

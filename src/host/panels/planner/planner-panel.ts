@@ -7,7 +7,7 @@ import type { TableContext } from "../../../importer/season/table";
 import { nextMeetingLines } from "../../../reading/chat/message-format";
 import { meetingToAnnounce } from "../../../reading/meeting/next-meeting";
 import { emptyPlan } from "../../../reading/planner/plan";
-import { libraryPapers } from "../../../reading/planner/read-plan";
+import { libraryPapers, readPlan } from "../../../reading/planner/read-plan";
 import { topicsOf } from "../../library/topics";
 import { findProblem } from "../../../reading/planner/review-plan";
 import { publicSeason } from "../../../reading/publishing/privacy";
@@ -248,9 +248,9 @@ class PlannerPanel {
     const { today, place } = hereAndNow();
     const blank = emptyPlan(today, place);
     const previous = (await this.#ownSeasons()).findLast(({ season }) => season.group !== "");
-    const { group, where, call, ask, site, zone, time, rhythm, audience } = previous
-      ? (await readStoredSeason(previous)).plan
-      : blank;
+    const last = previous ? (await readStoredSeason(previous)).plan : blank;
+    const { call, zone, time, rhythm, audience } = last;
+    const { group, where, ask, site } = previous ? readPlan(publicSeason(previous.season), [zone], 0) : blank;
     return {
       plan: { ...blank, group, where, call, ask, site, zone, time, rhythm, audience: audience ?? "public" },
       sessions: [],

@@ -184,9 +184,9 @@ it.each(["1. ```sh\n   make\n   ```", "```\nleft open", "## Minutes (8 October)"
 );
 
 it("two sets of minutes become one that has every line, and the session's other sections stay", () => {
-  const own = `Before.\n\n## Minutes (8 May)\n\nPresent: six.\n\n### By hand\n\n- h\n\n## Links\n\nAfter.\n`;
+  const own = `Before.\n\n## Minutes (8 May)\n\nPresent: six.\n\n### By hand\n\n- h\n`;
   const { minutes, rest } = splitMinutes(write(write(file("", own), one, "- a\n- b"), two, "- c"));
-  expect(rest).toBe(file("", "Before.\n\n## Links\n\nAfter.\n"));
+  expect(rest).toBe(file("", "Before.\n"));
   expect(withMinutesSection("", minutes)).toBe(minutes);
   const merged = withMinutesSection(write("", one, "- a\n- z"), minutes);
   const entries = readMinutes(merged, [one, two, { id: "h", text: "By hand" }]);
@@ -199,9 +199,12 @@ it("two sets of minutes become one that has every line, and the session's other 
   expect(withMinutesSection(merged, minutes)).toBe(merged);
 });
 
-it.each(["# Minutes\n\n## Decisions\n\n- a\n", "## Minutes\n\n::: point s4.g.1\nWhy?\n:::\n\n- a\n"])(
-  "the heading of %j is not taken from the text below it",
-  (source) => expect(splitMinutes(source)).toEqual({ minutes: "", rest: source }),
+it.each([
+  "# Minutes\n\n## Decisions\n\n- a\n",
+  "## Minutes\n\n## Budget\n\n- a\n",
+  "## Minutes\n\n::: point s4.g.1\nWhy?\n:::\n\n- a\n",
+])("the heading of %j is not taken from the text below it", (source) =>
+  expect(splitMinutes(source)).toEqual({ minutes: "", rest: source }),
 );
 
 it.each([

@@ -2,7 +2,8 @@
 import { expect, it } from "vitest";
 import { editPlan } from "../../../../src/reading/planner/edit-plan";
 import { formatRows } from "../../../../src/reading/planner/plan-rows";
-import { publicPlan } from "../../../../src/reading/planner/public-plan";
+import { publicPlan, refuseEditsOfMovedText } from "../../../../src/reading/planner/public-plan";
+import { movedTextBetween } from "../../../../src/reading/season/moved-text";
 import { parseFolder, planOf } from "./season-folder";
 
 const file = (number: number, fields: string): string =>
@@ -26,4 +27,15 @@ it.each(["Ann #private", "Ann %% SECRET %%"])("stops at %j, whether it is saved 
   expect(() => copied({ ...folder, "3.md": file(3, `title: Tides\npresenter: ${text}`) })).toThrow(/^3\.md:6: /);
   const plan = editPlan(planOf(folder), { kind: "describe", key: "1.md", field: "presenter", text });
   expect(() => copied(folder, plan)).toThrow(/^Meeting 1: /);
+});
+
+it("refuses to edit a field that has been made private, and edits the one beside it", () => {
+  const moved = movedTextBetween(file(3, "title: Tides\npresenter: Ann"), file(3, "title: Tides"));
+  const files = { ...folder, "3.md": file(3, "title: Tides"), "members-only/3.md": moved };
+  const edit = (field: "title" | "presenter") => () => {
+    const plan = editPlan(planOf(files), { kind: "describe", key: "3.md", field, text: "Ann Lee" });
+    refuseEditsOfMovedText(planOf(files), plan, parseFolder(files).season);
+  };
+  expect(edit("presenter")).toThrow("Edit it in members-only/3.md");
+  expect(edit("title")).not.toThrow();
 });

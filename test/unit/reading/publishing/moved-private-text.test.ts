@@ -93,3 +93,17 @@ it("warns of private text and minutes whose session's file has been renamed", ()
     names.slice(1, 3),
   );
 });
+
+it("keeps both passages when one has come to lie on the line that the other replaces", () => {
+  const moved = movedTextBetween("a\nb %% one %%\nc\nTwo\nd\n", "a\nb\nc\nd\n").replace(
+    'below":["c",0]',
+    'below":["a",0]',
+  );
+  expect(withMovedText("a\nb\nc\nd\n", moved)).toBe("a\nb %% one %%\nTwo\nc\nd\n");
+});
+
+it("doubts a sentence that repeats the address of the season's own call", () => {
+  const files = { "1.md": session("See https://talk.example.org/b/club") };
+  const settings = ["call: https://talk.example.org/b/club\n", ""];
+  expect(settings.map((each) => read(files, each).own.doubts?.length)).toEqual([1, undefined]);
+});

@@ -8,6 +8,7 @@ import { findLab } from "../../../src/labs/index";
 import type { ExportedBrief } from "../../../src/reading/export/export-brief";
 import { pathAnchor } from "../../../src/reading/model/anchor";
 import type { PathProgress } from "../../../src/reading/path/progress";
+import { movedTextBetween } from "../../../src/reading/season/moved-text";
 import { withBrokenRule } from "../../../src/webview/session/notes/broken-rules";
 import { withGuess } from "../../../src/webview/session/discussion/guesses";
 import { readLink } from "../../../src/wire/link-text";
@@ -186,12 +187,17 @@ test("an empty brief offers the summary, says how to make a note, and leads back
   await page.locator(".to-guide[aria-current]").waitFor();
 });
 
+const movedFiles = (whole: string, shown: string) => ({
+  "/club/sessions/club/members-only/1-own.md": movedTextBetween(whole, shown),
+});
+
 test("the brief shades the recap lines, guesses and notes that its export omits", async () => {
-  const scene = (name: string, tag: string): string =>
-    `## ${name} ${tag}\n\n> [An island](figure:island)\n\n**Who keeps ${name}?**\n\n` +
+  const scene = (name: string): string =>
+    `## ${name}\n\n> [An island](figure:island)\n\n**Who keeps ${name}?**\n\n` +
     `<!-- id: predict:${name} -->\n- [ ] Oslo.\n  No.\n- [x] Rome.\n  Yes.\n\n`;
-  // To YAML, the tag after an unquoted text is a comment, so the line is shown without it.
-  const recap = 'recap:\n  - Leases expire. %% mostly %%\n  - "Ours never do. #private"\n  - Bob lies. #private';
+  const recap = "recap:\n  - Leases expire.";
+  const shown = sourceWith(recap, scene("locks"));
+  const whole = sourceWith(`${recap}\n  - Ours never do.\n  - Bob lies.`, scene("locks") + scene("salaries"));
   const notes = ["For all.", "For me. #private"].map(
     (body, at) =>
       ({
@@ -206,9 +212,9 @@ test("the brief shades the recap lines, guesses and notes that its export omits"
   );
   const exported: ExportedBrief[] = [];
   const { page } = await open(
-    sessionFrom(sourceWith(recap, scene("locks", "") + scene("salaries", "#private"))),
+    sessionFrom(shown),
     { ...atBrief, choices: { "predict:locks": 0, "predict:salaries": 0 } },
-    { notes, intercept: { exportBrief: (brief) => exported.push(brief) } },
+    { notes, files: movedFiles(whole, shown), intercept: { exportBrief: (brief) => exported.push(brief) } },
   );
   await eventually(() => page.locator(".brief-mishap").count()).toBe(2);
   await eventually(() => page.locator(".brief-entry").count()).toBe(2);

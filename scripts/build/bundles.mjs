@@ -232,6 +232,7 @@ export const product = [
     external: ["@grpc/proto-loader"],
     alias: { "readable-stream": "node:stream" },
   },
+  { entryPoints: ["src/host/node/disk/rename-over.ts"], outfile: "dist/rename-over.js", ...node },
   { entryPoints: ["src/host/node/watching/watch-subfolders.ts"], outfile: "dist/watch-subfolders.js", ...node },
   { entryPoints: ["src/host/node/network/guarded-fetch.ts"], outfile: "dist/guarded-fetch.js", ...node },
   simulationTab,

@@ -17,6 +17,7 @@ export const sharedWithTerminal = ["src/lab-kit/compiler/compiling.ts", "src/rea
 export const lazyInNode = [
   "src/host/node/real-programs/start-program.ts",
   "src/site/publishing.ts",
+  "src/host/node/disk/rename-over.ts",
   "src/host/node/watching/watch-subfolders.ts",
   "src/host/node/network/guarded-fetch.ts",
 ];

@@ -10,8 +10,16 @@ export const errorWithRemedy = (message: string): Error => Object.assign(new Err
 const hasAnyCode = (error: unknown, codes: readonly string[]): boolean =>
   codes.some((code) => fieldOf(error, "code") === code || errorMessage(error).includes(code));
 
-/** Whether another program may be holding the file. Windows reports that as EPERM too. */
-export const isFileInUse = (error: unknown): boolean => hasAnyCode(error, ["EBUSY", "EPERM"]);
+/** Whether another program may be holding the file. Windows reports that as EPERM too and, for a rename, as EACCES. */
+const isFileInUse = (error: unknown): boolean =>
+  hasAnyCode(error, ["EBUSY", "EPERM"]) || (fieldOf(error, "syscall") === "rename" && hasAnyCode(error, ["EACCES"]));
+
+/** The waits between attempts while a virus scanner or a sync program holds a file, as they do on Windows. */
+const inUseWaitsMs = [100, 200, 400, 800, 1600];
+
+/** Returns how long to wait before repeating a failed step, or undefined to give up. `attempt` counts from 0. */
+export const retryWaitMs = (error: unknown, attempt: number): number | undefined =>
+  isFileInUse(error) ? inUseWaitsMs[attempt] : undefined;
 
 /**
  * Explains a failed save to the user. `location` is the file's display path, and `what` names the thing being saved.
@@ -25,7 +33,7 @@ export function describeSaveError(error: unknown, location: string, what = "file
   const elsewhere = setting === undefined ? "choose another folder" : `change the setting \`${setting}\``;
   if (isFileInUse(error)) {
     return (
-      `Could not save the ${what}: another program is using ${location}${hasCode("EPERM") ? ", or it is read-only" : ""}. ` +
+      `Could not save the ${what}: another program is using ${location}${hasCode("EBUSY") ? "" : ", or it is read-only"}. ` +
       `Try again in a moment.`
     );
   }

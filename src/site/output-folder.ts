@@ -1,11 +1,19 @@
 // Writes a website to its folder. A manifest records the files that were written, so that a later run removes stale
 // ones and never anything else.
-import { existsSync, readdirSync, rmdirSync, rmSync } from "node:fs";
+import { existsSync, readdirSync, rmdirSync } from "node:fs";
 import { lstat, readFile } from "node:fs/promises";
 import { dirname, join } from "node:path";
 import { ignoring } from "../wire/failures";
 import { isInsideFolder, listFolder, readText } from "./files";
-import { createFolder, explainingFailure, isDraft, removeDrafts, replaceFiles } from "./write-files";
+import {
+  createFolder,
+  explainingFailure,
+  isDraft,
+  removeDrafts,
+  removeFile,
+  replaceFiles,
+  takeTurn,
+} from "./write-files";
 
 const manifestName = ".idsrg-site.json";
 
@@ -47,6 +55,16 @@ export async function checkOutputFolder(out: string): Promise<void> {
 
 /** Returns the number of stale files that were removed. */
 export async function writeOutputFolder(out: string, files: SiteFiles, texts: Manifest["texts"]): Promise<number> {
+  createFolder(out);
+  const endTurn = takeTurn(out);
+  try {
+    return await writeSite(out, files, texts);
+  } finally {
+    endTurn();
+  }
+}
+
+async function writeSite(out: string, files: SiteFiles, texts: Manifest["texts"]): Promise<number> {
   const contents = new Map([...files].map(([path, content]) => [decodeURIComponent(path), content]));
   const stale = ((await readManifest(out))?.files ?? []).filter((path) => !contents.has(path));
   await prepareFolder(out, out);
@@ -85,7 +103,7 @@ async function remove(out: string, path: string): Promise<void> {
   if (!(await isInsideFolder(out, dirname(file)))) return;
   removeDrafts(dirname(file));
   explainingFailure(file, () => {
-    rmSync(file, { force: true });
+    removeFile(file);
     for (let folder = dirname(path); folder !== "."; folder = dirname(folder)) {
       if (readdirSync(join(out, folder)).length > 0) return;
       rmdirSync(join(out, folder));

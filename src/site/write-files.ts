@@ -4,7 +4,7 @@
 import { isUtf8 } from "node:buffer";
 import * as fs from "node:fs";
 import { basename, dirname, join } from "node:path";
-import { describeSaveError, errorWithRemedy } from "../base/save-error";
+import { describeSaveError, errorWithRemedy, retryWaitMs } from "../base/save-error";
 import { decodeText } from "../reading/decode-text";
 
 /** An edit of a file that people also edit. It follows a symbolic link, and keeps permissions and a byte order mark. */
@@ -38,11 +38,20 @@ export function editFiles(edits: readonly FileEdit[]): void {
       return { path, target: fs.realpathSync(path), content, mode: fs.statSync(path).mode, check };
     }),
   );
-  for (const folder of new Set(drafts.map(({ target }) => dirname(target)))) {
-    createFolder(folder);
-    removeDrafts(folder);
+  const turns: (() => void)[] = [];
+  const endTurns = (): void => turns.forEach((endTurn) => endTurn());
+  try {
+    // Every writer takes its turns in the same order, so that none waits for another that waits for it.
+    for (const folder of [...new Set(drafts.map(({ target }) => dirname(target)))].toSorted()) {
+      createFolder(folder);
+      turns.push(takeTurn(folder));
+      removeDrafts(folder);
+    }
+    // Once written, the drafts keep other writers out, and a run that is killed after its last rename leaves nothing.
+    commit(drafts, true, endTurns);
+  } finally {
+    endTurns();
   }
-  commit(drafts, true);
 }
 
 /**
@@ -68,16 +77,86 @@ function readUnchanged(path: string, before: string | undefined): Buffer | undef
 const draftPath = (target: string, index: number): string =>
   join(dirname(target), `.${basename(target).slice(0, 70)}.idsrg-${process.pid}-${index}-new.tmp`);
 
-export const isDraft = (name: string): boolean => /^\..+\.idsrg-\d+-\d+-new\.tmp$/s.test(name);
+/** Returns the id of the process that wrote a draft. */
+const writerOf = (name: string): string | undefined => /^\..+\.idsrg-(\d+)-\d+-new\.tmp$/s.exec(name)?.[1];
+
+export const isDraft = (name: string): boolean => writerOf(name) !== undefined;
+
+/** No run writes for this long, so the id in an older draft's name has passed to another process. */
+const abandonedMs = 300_000;
+
+/** Whether a draft belongs to another process that is still writing. */
+function isInProgress(file: string): boolean {
+  const writer = Number(writerOf(basename(file)));
+  const mtimeMs = fs.statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
+  if (writer === process.pid || Date.now() - mtimeMs > abandonedMs) return false;
+  try {
+    return process.kill(writer, 0);
+  } catch (error) {
+    // The process is another user's.
+    return (error as NodeJS.ErrnoException).code === "EPERM";
+  }
+}
+
+const draftsIn = (folder: string): readonly string[] =>
+  fs.readdirSync(folder).flatMap((name) => (isDraft(name) ? join(folder, name) : []));
+
+/** An empty draft, which shows that this process is writing to the folder. */
+const markerIn = (folder: string): string => draftPath(join(folder, "writer"), 0);
 
 /** Removes the drafts that a killed run left in a folder. */
 export function removeDrafts(folder: string): void {
   explainingFailure(folder, () => {
-    for (const name of fs.readdirSync(folder).filter(isDraft)) fs.rmSync(join(folder, name), { force: true });
+    for (const file of draftsIn(folder)) if (file !== markerIn(folder) && !isInProgress(file)) removeFile(file);
   });
 }
 
-function commit(drafts: readonly Draft[], flush: boolean): void {
+const turnWaitMaxMs = 20_000;
+
+/**
+ * Waits until no other process is writing to a folder, and returns a function that lets the next one in. Each writer
+ * leaves its marker and backs off if it sees another's, so a killed run leaves no lock to break.
+ */
+export function takeTurn(folder: string): () => void {
+  const marker = markerIn(folder);
+  const endTurn = (): void => explainingFailure(folder, () => void (fs.existsSync(marker) && removeFile(marker)));
+  const deadline = Date.now() + turnWaitMaxMs;
+  explainingFailure(folder, () => {
+    try {
+      fs.writeFileSync(marker, "");
+      while (draftsIn(folder).some(isInProgress)) {
+        if (Date.now() > deadline) throw errorWithRemedy("Another run is writing there. Try again when it has ended.");
+        removeFile(marker);
+        sleep(20 + Math.random() * 100);
+        fs.writeFileSync(marker, "");
+      }
+    } catch (error) {
+      endTurn();
+      throw error;
+    }
+  });
+  return endTurn;
+}
+
+const sleep = (ms: number): void => void Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, ms);
+
+/** Repeats an idempotent step for as long as its file may be held only briefly. */
+function retryWhileInUse(step: () => void): void {
+  for (let attempt = 0; ; attempt++) {
+    try {
+      return step();
+    } catch (error) {
+      const ms = retryWaitMs(error, attempt);
+      if (ms === undefined) throw error;
+      sleep(ms);
+    }
+  }
+}
+
+/** Does nothing if the file does not exist. */
+export const removeFile = (file: string): void => retryWhileInUse(() => fs.rmSync(file, { force: true }));
+
+function commit(drafts: readonly Draft[], flush: boolean, onDrafted?: () => void): void {
   const pending = new Map<Draft, string>();
   try {
     for (const draft of drafts)
@@ -87,15 +166,18 @@ function commit(drafts: readonly Draft[], flush: boolean): void {
         fs.writeFileSync(file, draft.content, { flag: "wx", mode: draft.mode, flush });
         if (draft.mode !== undefined) fs.chmodSync(file, draft.mode);
       });
+    onDrafted?.();
     for (const { path, check } of drafts) if (check) explainingFailure(path, check);
     for (const [draft, file] of pending)
       explainingFailure(draft.path, () => {
-        draft.check?.();
-        fs.renameSync(file, draft.target);
+        retryWhileInUse(() => {
+          draft.check?.();
+          fs.renameSync(file, draft.target);
+        });
         pending.delete(draft);
       });
   } finally {
-    for (const file of pending.values()) if (fs.existsSync(file)) fs.rmSync(file);
+    for (const file of pending.values()) if (fs.existsSync(file)) removeFile(file);
   }
 }
 
@@ -103,7 +185,14 @@ function commit(drafts: readonly Draft[], flush: boolean): void {
 export function createFolder(folder: string): void {
   if (fs.existsSync(folder)) return;
   if (dirname(folder) !== folder) createFolder(dirname(folder));
-  explainingFailure(folder, () => fs.mkdirSync(folder));
+  explainingFailure(folder, () => {
+    try {
+      fs.mkdirSync(folder);
+    } catch (error) {
+      // Another run may have created it first.
+      if (!fs.existsSync(folder)) throw error;
+    }
+  });
 }
 
 /** Runs a step that changes `path`. If it fails, the error names the file, the cause and the remedy. */

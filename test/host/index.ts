@@ -9,6 +9,7 @@ import { IN_BOTH_HOSTS } from "./both-hosts";
 const FILES: readonly (() => Promise<unknown>)[] = [
   ...IN_BOTH_HOSTS,
   () => import("./platform.test"),
+  () => import("./saving.test"),
   () => import("./checkouts.test"),
   () => import("./lazy-tree.test"),
 ];

@@ -1,9 +1,11 @@
 // Fails or kills each write of an import and of a publication in turn. Every file must then be whole, old or new, and
 // the next run must give the same result as one that was never interrupted.
+import { spawn } from "node:child_process";
+import { once } from "node:events";
 import * as fs from "node:fs";
 import { tmpdir } from "node:os";
 import { basename, dirname, join, relative } from "node:path";
-import { afterEach, beforeEach, describe, expect, it, vi } from "vitest";
+import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { writeSeason } from "../../src/cli/write-season";
 import { importSource } from "../../src/importer/season/source";
 import { checkOutputFolder, writeOutputFolder } from "../../src/site/output-folder";
@@ -14,6 +16,7 @@ const disk = vi.hoisted(() => ({
   kills: false,
   seed: 1,
   onWrite: (): void => {},
+  onRename: (): void => {},
 }));
 
 vi.mock("node:fs", async (original) => {
@@ -33,12 +36,12 @@ vi.mock("node:fs", async (original) => {
   };
   const writePart = (path: string, content: string): void => {
     disk.seed = (disk.seed * 48271) % 2147483647;
-    real.writeFileSync(path, content.slice(0, disk.seed % content.length));
+    real.writeFileSync(path, content.slice(0, disk.seed % content.length || 0));
   };
   return {
     ...real,
     writeFileSync: faulty(write, writePart),
-    renameSync: faulty(real.renameSync),
+    renameSync: faulty((from: string, to: string) => (disk.onRename(), real.renameSync(from, to))),
     mkdirSync: faulty(real.mkdirSync),
     rmSync: faulty(real.rmSync),
     rmdirSync: faulty(real.rmdirSync),
@@ -48,7 +51,7 @@ vi.mock("node:fs", async (original) => {
 let root = "";
 beforeEach(() => void (root = fs.mkdtempSync(join(tmpdir(), "write-faults-"))));
 afterEach(() => {
-  Object.assign(disk, { remaining: Infinity, seed: 1, onWrite: () => {} });
+  Object.assign(disk, { remaining: Infinity, seed: 1, onWrite: () => {}, onRename: () => {} });
   fs.rmSync(root, { recursive: true });
 });
 
@@ -85,7 +88,8 @@ async function interruptEachWrite(run: () => Promise<unknown>, kills: boolean): 
     if (!kills) expect(error).toMatch(/no disk space left for .*write-faults-.*Free some space/);
     const left = snapshot();
     for (const name of Object.keys({ ...before, ...left })) {
-      if (kills && name.endsWith(".tmp")) continue;
+      // Removing its marker is the last step of a publication, and may fail like any other.
+      if ((kills && name.endsWith(".tmp")) || name.startsWith(join("site", ".writer."))) continue;
       // While a website is being written, its manifest lists the old files and the new.
       if (basename(name) === ".idsrg-site.json") expect(JSON.parse(left[name] ?? "")).toHaveProperty("files");
       else expect([before[name], after[name]], `${name} after fault ${at}`).toContain(left[name]);
@@ -131,6 +135,42 @@ describe.each([
       () => publish({ "index.html": "New home", "s1/index.html": "Leases", "s3/index.html": "Tides" }),
       kills,
     );
+  });
+});
+
+describe.each([
+  ["an import", () => importRows(...first), () => season()],
+  ["a publication", () => publish(site), () => join(root, "site")],
+])("%s", (_, run, folder) => {
+  it.each(["EPERM", "EBUSY", "EACCES"])("outlasts a rename that fails briefly with %s", async (code) => {
+    await run();
+    const after = snapshot();
+    restore({});
+    let renames = 0;
+    disk.onRename = () => {
+      if (++renames === 2) throw Object.assign(new Error(code), { code, syscall: "rename" });
+    };
+    await run();
+    expect(snapshot()).toEqual(after);
+  });
+
+  it("waits for another process that is writing to its folder, and leaves that one's drafts alone", async () => {
+    fs.mkdirSync(folder(), { recursive: true });
+    const script = `
+      const draft = ".other.idsrg-" + process.pid + "-0-new.tmp";
+      fs.writeFileSync(draft, "");
+      console.log("writing");
+      setTimeout(() => {
+        const written = fs.readdirSync(".").filter((name) => !name.endsWith(".tmp"));
+        fs.rmSync(draft);
+        process.exitCode = written.length;
+      }, 1000);`;
+    const other = spawn(process.execPath, ["-e", script], { cwd: folder() });
+    onTestFinished(() => void other.kill());
+    const exit = once(other, "exit");
+    await once(other.stdout, "data");
+    await run();
+    expect([(await exit)[0], Object.keys(snapshot()).length > 3]).toEqual([0, true]);
   });
 });
 

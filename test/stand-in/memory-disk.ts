@@ -172,6 +172,19 @@ export class MemoryDisk {
     this.remove(from.path);
   }
 
+  /** Node's rename, which replaces the target atomically. Returns false if the source does not exist. */
+  async renameOver(source: string, target: string): Promise<boolean> {
+    const [from, to] = [this.#resolve(Uri.file(source)), this.#resolve(Uri.file(target))];
+    const file = this.#files.get(from.path);
+    if (!file) return false;
+    this.#change(to);
+    this.beforeRequest(`move ${from.path}`);
+    this.#store(to.path, file);
+    this.changed.fire({ kind: "create", uri: to });
+    this.remove(from.path);
+    return true;
+  }
+
   async delete(path: Uri): Promise<void> {
     const uri = this.#resolve(path);
     this.#get(uri);

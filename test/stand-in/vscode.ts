@@ -1,5 +1,6 @@
 // A stand-in for the `vscode` module, with enough of the API to run the extension's services without an editor. Tests
 // and benchmarks use it where they must count file requests, or need hundreds of papers.
+import { lazy } from "../../src/host/platform/lazy";
 import { Disposable, EventEmitter, Uri } from "./basics";
 import type { ScriptedModel } from "./language-models";
 import { MemoryDisk } from "./memory-disk";
@@ -29,6 +30,11 @@ export const world = {
   /** Runs any command but `setContext`. */
   runCommand: (_id: string, ..._args: readonly unknown[]): unknown => undefined,
 };
+
+// The host replaces files with Node's rename, which has to reach the same disk as the editor's API.
+Object.assign(lazy, {
+  disk: async () => ({ renameOver: (from: string, to: string) => world.disk.renameOver(from, to) }),
+});
 
 export const events = {
   focus: new EventEmitter<{ focused: boolean }>(),

@@ -5,8 +5,7 @@ import { mergeMissingAnchors, withAnchorsFields } from "../../reading/notes/anch
 import { withFileId } from "../../reading/notes/front-matter";
 import { parseNotesFile } from "../../reading/notes/notes-file";
 import type { NoteFiles } from "../library/note-locations";
-import { retryWhileInUse } from "../platform/apply-change";
-import { readWhenStable } from "../platform/atomic-write";
+import { readWhenStable, retryWhileInUse } from "../platform/atomic-write";
 import { sharedFileAt, unlessMissing } from "../platform/editor-file";
 import type { FileCache } from "../platform/file-cache";
 import { baseName, exists, isSymbolicLink, statIfExists } from "../platform/files";
@@ -59,8 +58,8 @@ export async function moveFile(files: FileCache, from: vscode.Uri, to: vscode.Ur
   await Promise.all([files.update(from), files.update(to)]);
 }
 
-const copyWhole = (from: vscode.Uri, to: vscode.Uri): Promise<void> =>
-  patiently(from, async () => writeWhole(to, await vscode.workspace.fs.readFile(from)));
+const copyWhole = async (from: vscode.Uri, to: vscode.Uri): Promise<void> =>
+  writeWhole(to, await patiently(from, async () => vscode.workspace.fs.readFile(from)));
 
 /** Copies before it deletes, because the two folders may be on different disks. */
 export async function movePicture(from: vscode.Uri, to: vscode.Uri): Promise<void> {

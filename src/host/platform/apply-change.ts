@@ -1,20 +1,23 @@
 // Changes a text file that another window or an editor may be changing too. A change is an idempotent function of the
 // text. It is applied to the current content, and retried until the file reflects it.
-import { readWhenStable, replaceIfUnchanged, type SharedFile } from "./atomic-write";
-import { errorWithRemedy, isFileInUse } from "../../base/save-error";
+import { readWhenStable, replaceIfUnchanged, retryWhileInUse, type SharedFile } from "./atomic-write";
+import { errorWithRemedy } from "../../base/save-error";
 
 /** Maps a file's text to its new text. Receives an empty string if the file does not exist. */
 export type Change = (text: string) => string | Promise<string>;
 
-/** The file as it is open in an editor, with unsaved edits. */
-export interface DirtyDocument {
+/** The file as it is open in an editor. */
+export interface OpenDocument {
   text(): string;
+  /** Returns false, changing nothing, if the user has typed since `text` was last called. */
   replace(text: string): Promise<boolean>;
   save(): Promise<boolean>;
 }
 
 export interface ChangeTarget extends SharedFile {
-  dirtyDocument(): DirtyDocument | undefined;
+  dirtyDocument(): OpenDocument | undefined;
+  /** The file's document if it is on screen, where the user may start typing at any moment. */
+  visibleDocument(): OpenDocument | undefined;
   /** Called with the file's content on disk after every read and write. */
   onRead(text: string): void;
 }
@@ -28,22 +31,6 @@ const refusalsMax = 5;
 /** How long to wait before verifying a write, so as to detect writers that ignore the lock. */
 const settleMs = 50;
 
-/** The waits between attempts while a virus scanner or a sync program holds the file, as they do on Windows. */
-const inUseWaitsMs = [100, 200, 400, 800, 1600];
-
-/** Repeats an idempotent step for as long as its file may be held only briefly. */
-export async function retryWhileInUse<T>(file: Pick<SharedFile, "sleep">, step: () => Promise<T>): Promise<T> {
-  for (const waitMs of inUseWaitsMs) {
-    try {
-      return await step();
-    } catch (error) {
-      if (!isFileInUse(error)) throw error;
-      await file.sleep(waitMs);
-    }
-  }
-  return step();
-}
-
 export function applyChange(file: ChangeTarget, change: Change): Promise<void> {
   return retryWhileInUse(file, () => changeUntilApplied(file, change));
 }
@@ -51,8 +38,15 @@ export function applyChange(file: ChangeTarget, change: Change): Promise<void> {
 async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<void> {
   let written: string | undefined;
   let refusals = 0;
+  let flushed: string | undefined;
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
-    const document = file.dirtyDocument();
+    // After a write, this read verifies it and reports the new content.
+    const before = file.dirtyDocument() ? undefined : await readWhenStable(file);
+    if (before !== undefined) file.onRead(before);
+    if (before !== undefined && before === written) return;
+    const visible = file.visibleDocument();
+    // An editor that has not caught up with the disk could not save.
+    const document = file.dirtyDocument() ?? (visible?.text() === before ? visible : undefined);
     if (document) {
       const outcome = await changeDocument(document, change);
       if (outcome === "saved") return file.onRead(document.text());
@@ -64,10 +58,14 @@ async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<v
       await file.sleep(settleMs * refusals);
       continue;
     }
-    // After a write, this read verifies it and reports the new content.
-    const before = await readWhenStable(file);
-    file.onRead(before);
-    if (before === written) return;
+    if (before === undefined) continue;
+    // A document counts as clean after a save even if a keystroke arrived during it. Saving again tells that case from
+    // an editor that is behind, which has nothing to save.
+    if (visible && visible.text() !== flushed) {
+      flushed = visible.text();
+      await visible.save();
+      continue;
+    }
     const after = await change(before);
     if (after === before) return;
     const isReplaced = await replaceIfUnchanged(file, before, after);
@@ -82,10 +80,14 @@ async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<v
 
 const backoffMs = (): number => (crypto.getRandomValues(new Uint8Array(1))[0] ?? 0) / 8;
 
-/** Replacing a file that has unsaved edits would cause a save conflict, so the change is saved with those edits. */
-async function changeDocument(document: DirtyDocument, change: Change): Promise<"saved" | "outdated" | "refused"> {
+/**
+ * Replacing a file under unsaved edits, or just before the first of them, would cause a save conflict. The change is
+ * therefore made in the editor, and saved with those edits.
+ */
+async function changeDocument(document: OpenDocument, change: Change): Promise<"saved" | "outdated" | "refused"> {
   const before = document.text();
   const after = await change(before);
   if (document.text() !== before) return "outdated";
-  return (after === before || (await document.replace(after))) && (await document.save()) ? "saved" : "refused";
+  if (after !== before && !(await document.replace(after))) return document.text() === before ? "refused" : "outdated";
+  return (await document.save()) ? "saved" : "refused";
 }

@@ -1,10 +1,11 @@
-// Replaces a file atomically, by writing a temporary file (the draft) beside it and renaming that. VS Code deletes the
-// old file just before renaming, so readers wait for a missing file that has a draft, and adopt the draft if its writer
-// crashed. The draft also serves as a lock between windows: each writer creates its own and backs off if it sees
-// another, so at most one is between comparing the file and replacing it.
+// Replaces a file without ever removing it, by writing a temporary file (the draft) beside it and renaming that over
+// it. Where no rename can do that, the file is written in place. The draft also serves as a lock between windows: each
+// writer creates its own and backs off if it sees another, so at most one is between comparing the file and replacing
+// it. Releases up to 0.13 deleted the file first, so readers wait for a missing file that has a draft, and adopt the
+// draft if its writer crashed.
 import { decodeText } from "../../reading/decode-text";
 import { ignoring } from "../../wire/failures";
-import { errorWithRemedy } from "../../base/save-error";
+import { errorWithRemedy, retryWaitMs } from "../../base/save-error";
 
 /** The operations on one folder. Each takes the name of a file in it. */
 export interface Folder {
@@ -16,8 +17,10 @@ export interface Folder {
   stat(name: string): Promise<{ readonly mtime: number; readonly isLink: boolean } | undefined>;
   /** With `like`, the new file takes the permissions of that file, and so the write fails if it is read-only. */
   write(name: string, bytes: Uint8Array, like?: string): Promise<void>;
-  /** Returns false if a file disappeared in the meantime. */
-  rename(from: string, to: string, overwrite: boolean): Promise<boolean>;
+  /** Rejects if `to` exists. Returns false if `from` disappeared in the meantime. */
+  rename(from: string, to: string): Promise<boolean>;
+  /** Like `rename`, but replaces `to` atomically. Undefined if the file system cannot. */
+  readonly renameOver: ((from: string, to: string) => Promise<boolean>) | undefined;
   /** Ignores errors. */
   discard(name: string): Promise<void>;
 }
@@ -54,7 +57,7 @@ export async function readWhenStable(file: SharedFile): Promise<string> {
     .filter((draft) => isReplacement(draft.name))
     .toSorted((a, b) => b.mtime - a.mtime);
   try {
-    if (newest) await folder.rename(newest.name, name, false);
+    if (newest) await folder.rename(newest.name, name);
   } catch (error) {
     // Another reader may have adopted a draft first.
     if ((await folder.stat(name)) === undefined) throw error;
@@ -80,48 +83,58 @@ export async function replaceIfUnchanged(file: SharedFile, before: string, after
   const { folder, name } = file;
   await folder.create();
   const draft = newDraft(file, before === "");
-  let isUnchanged: boolean;
-  try {
+  return withDraft(file, draft, async () => {
     const mark = (await readStrictly(file)).startsWith(byteOrderMark) ? byteOrderMark : "";
-    await folder.write(draft, encode(mark + after), name);
-    isUnchanged = !(await hasRival(file, draft)) && ((await readNow(file)) ?? "") === before;
-    if (isUnchanged && (await folder.stat(name))?.isLink) {
-      await writeThroughLink(file, draft, mark + before, mark + after);
-      return true;
-    }
-  } catch (error) {
-    await folder.discard(draft);
-    throw error;
-  }
-  if (isUnchanged && (await renameOver(file, draft))) return true;
-  await folder.discard(draft);
-  return false;
+    const bytes = encode(mark + after);
+    await folder.write(draft, bytes, name);
+    const isUnchanged = !(await hasRival(file, draft)) && ((await readNow(file)) ?? "") === before;
+    if (!isUnchanged) return false;
+    // A rename would replace a link itself, and the API cannot resolve a link's target.
+    if ((await folder.stat(name))?.isLink) return writeInPlace(file, draft, bytes);
+    return commitDraft(file, draft, bytes);
+  });
 }
 
 /** Replaces the file whatever it contains, and takes no lock. A failed write leaves the file as it was. */
 export async function replaceWhole(file: SharedFile, bytes: Uint8Array): Promise<void> {
-  const draft = newDraft(file, (await file.folder.stat(file.name)) === undefined);
-  try {
-    await file.folder.write(draft, bytes, file.name);
-  } catch (error) {
-    await file.folder.discard(draft);
-    throw error;
-  }
-  if (!(await renameOver(file, draft))) throw errorWithRemedy("Another program has removed its folder. Try again.");
+  const isReplaced = await retryWhileInUse(file, async () => {
+    const draft = newDraft(file, (await file.folder.stat(file.name)) === undefined);
+    return withDraft(file, draft, async () => {
+      await file.folder.write(draft, bytes, file.name);
+      return commitDraft(file, draft, bytes);
+    });
+  });
+  if (!isReplaced) throw errorWithRemedy("Another program has removed its folder. Try again.");
 }
 
-/**
- * A rename that fails may already have deleted the file, which leaves the draft as the only copy. The draft is
- * therefore discarded only if the file is known to exist, and otherwise stays for the next reader to adopt.
- */
-async function renameOver({ folder, name }: SharedFile, draft: string): Promise<boolean> {
-  try {
-    return await folder.rename(draft, name, true);
-  } catch (error) {
-    if (isReplacement(draft) && (await folder.stat(name)) === undefined) return folder.rename(draft, name, false);
-    await folder.discard(draft);
-    throw error;
+/** Repeats an idempotent step for as long as its file may be held only briefly. */
+export async function retryWhileInUse<T>(file: Pick<SharedFile, "sleep">, step: () => Promise<T>): Promise<T> {
+  for (let attempt = 0; ; attempt++) {
+    try {
+      return await step();
+    } catch (error) {
+      const ms = retryWaitMs(error, attempt);
+      if (ms === undefined) throw error;
+      await file.sleep(ms);
+    }
   }
+}
+
+/** Discards the draft unless `replace` returns true, in which case it has used the draft up. */
+async function withDraft({ folder }: SharedFile, draft: string, replace: () => Promise<boolean>): Promise<boolean> {
+  let isReplaced = false;
+  try {
+    return (isReplaced = await replace());
+  } finally {
+    if (!isReplaced) await folder.discard(draft);
+  }
+}
+
+/** Gives the file the draft's content, which is `bytes`. Returns false if the draft has disappeared. */
+async function commitDraft(file: SharedFile, draft: string, bytes: Uint8Array): Promise<boolean> {
+  const { folder, name } = file;
+  if (folder.renameOver) return folder.renameOver(draft, name);
+  return (await folder.stat(name)) ? writeInPlace(file, draft, bytes) : folder.rename(draft, name);
 }
 
 /** Rejects if the file is in another encoding than UTF-8, because rewriting it would destroy characters. */
@@ -149,24 +162,21 @@ async function hasRival(file: SharedFile, draft: string): Promise<boolean> {
   return own === undefined || others.some(({ mtime }) => Math.abs(own.mtime - mtime) < abandonedMs);
 }
 
-/** Writes in place: a rename would replace the link itself, and the API cannot resolve a link's target. */
-async function writeThroughLink(
-  { folder, name }: SharedFile,
-  draft: string,
-  before: string,
-  after: string,
-): Promise<void> {
+/** A browser's file systems commit such a write atomically, but a disk does not. */
+async function writeInPlace({ folder, name }: SharedFile, draft: string, bytes: Uint8Array): Promise<true> {
+  const before = (await folder.read(name)) ?? new Uint8Array();
   try {
-    await folder.write(name, encode(after));
+    await folder.write(name, bytes);
   } catch (error) {
     // The failed write may have truncated the target. Discarding the draft first frees space on a full disk.
     await folder.discard(draft);
     await folder
-      .write(name, encode(before))
+      .write(name, before)
       .catch(ignoring("the failed write is the error to report, although its file could not be restored"));
     throw error;
   }
   await folder.discard(draft);
+  return true;
 }
 
 const encode = (text: string): Uint8Array => new TextEncoder().encode(text);
@@ -192,7 +202,7 @@ const draftsAmong = (names: readonly string[], file: SharedFile): readonly strin
 const draftEnd = ".tmp";
 const firstDraftEnd = `-new${draftEnd}`;
 /**
- * A file is deleted only once its draft is complete, so a missing file's draft can be adopted. That does not hold for
+ * A file was deleted only once its draft was complete, so a missing file's draft can be adopted. That does not hold for
  * the first draft of a new file, which may have been cut short.
  */
 const isReplacement = (draft: string): boolean => !draft.endsWith(firstDraftEnd);

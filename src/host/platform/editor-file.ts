@@ -2,6 +2,7 @@
 import * as vscode from "vscode";
 import { ignoring } from "../../wire/failures";
 import { baseName } from "./files";
+import { lazy } from "./lazy";
 import { randomId } from "./random-id";
 import { reportEncoding } from "./report-encoding";
 import type { Folder, SharedFile } from "./atomic-write";
@@ -13,9 +14,13 @@ export const sharedFileAt = (uri: vscode.Uri): SharedFile => ({
   uniqueId: () => randomId(8),
 });
 
+/** The schemes of files on this host's disk. A desktop editor gives an extension's storage the second. */
+const diskSchemes = ["file", "vscode-userdata"];
+
 export function folderAt(folder: vscode.Uri): Folder {
   const { fs } = vscode.workspace;
   const uriOf = (name: string): vscode.Uri => vscode.Uri.joinPath(folder, name);
+  const disk = diskSchemes.includes(folder.scheme) ? lazy.disk : undefined;
   return {
     create: async () => fs.createDirectory(folder),
     list: async () => ((await unlessMissing(fs.readDirectory(folder))) ?? []).map(([name]) => name),
@@ -34,8 +39,8 @@ export function folderAt(folder: vscode.Uri): Folder {
         await unlessMissing(fs.copy(uriOf(like), uriOf(name)));
       await fs.writeFile(uriOf(name), bytes);
     },
-    rename: async (from, to, overwrite) =>
-      (await unlessMissing(fs.rename(uriOf(from), uriOf(to), { overwrite }).then(() => true))) ?? false,
+    rename: async (from, to) => (await unlessMissing(fs.rename(uriOf(from), uriOf(to)).then(() => true))) ?? false,
+    renameOver: disk && (async (from, to) => (await disk()).renameOver(uriOf(from).fsPath, uriOf(to).fsPath)),
     discard: async (name) => fs.delete(uriOf(name)).then(undefined, ignoring("a leftover temporary file is harmless")),
   };
 }

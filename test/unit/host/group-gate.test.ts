@@ -128,6 +128,8 @@ describe("the code", () => {
     expect(filesMatching(write, "site", "host/node")).toEqual(
       ["output-folder", "record-audience", "repository", "workflow", "write-files"]
         .map((name) => `site/${name}.ts`)
+        // Renames the editor's drafts, which have passed the gate.
+        .concat("host/node/disk/rename-over.ts")
         .toSorted(),
     );
     expect(filesMatching(/await writeOutputFolder\(/, "site", "cli", "host")).toEqual(["site/publish.ts"]);

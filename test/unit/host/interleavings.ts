@@ -7,6 +7,8 @@ export interface Scenario<T> {
   readonly windows: readonly ((file: SharedFile) => Promise<T>)[];
   /** Whether the first window may crash, which stops it for good before any of its operations. */
   readonly mayCrash?: boolean;
+  /** Whether the folder lacks an atomic rename, as in a browser. */
+  readonly writesInPlace?: boolean;
 }
 
 export interface Ending<T> {
@@ -53,10 +55,12 @@ class Execution<T> {
   readonly #observations: string[];
   #pending: Operation[] = [];
   #errors: unknown[] = [];
+  readonly #writesInPlace: boolean;
   #mayCrash: boolean;
   #now = 60_000;
 
-  constructor({ files, windows, mayCrash = false }: Scenario<T>) {
+  constructor({ files, windows, mayCrash = false, writesInPlace = false }: Scenario<T>) {
+    this.#writesInPlace = writesInPlace;
     this.#files = new Map(Object.entries(files));
     this.#observations = windows.map(() => "");
     this.#mayCrash = mayCrash;
@@ -101,6 +105,10 @@ class Execution<T> {
         };
         this.#pending.push({ window, perform, isSleep });
       });
+    const move = (from: string, to: string): boolean => {
+      const content = files.get(from);
+      return content !== undefined && files.delete(from) && !!files.set(to, content);
+    };
     const folder: Folder = {
       create: () => Promise.resolve(),
       list: () => step(() => [...files.keys()].sort()),
@@ -109,16 +117,8 @@ class Execution<T> {
       stat: (name) => step(() => files.get(name) && { mtime: files.get(name)![1], isLink: false }),
       write: (name, bytes) => step(() => void files.set(name, [new TextDecoder().decode(bytes), this.#now])),
       discard: (name) => step(() => void files.delete(name)),
-      // As in VS Code, the target is deleted in a step of its own.
-      rename: async (from, to, overwrite) => {
-        if (overwrite) await folder.discard(to);
-        return step(() => {
-          const content = files.get(from);
-          return (
-            content !== undefined && (overwrite || !files.has(to)) && files.delete(from) && !!files.set(to, content)
-          );
-        });
-      },
+      rename: (from, to) => step(() => !files.has(to) && move(from, to)),
+      renameOver: this.#writesInPlace ? undefined : (from, to) => step(() => move(from, to)),
     };
     let drafts = 0;
     return {

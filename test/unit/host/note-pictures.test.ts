@@ -157,10 +157,11 @@ describe("when a shared note is deleted, its picture", () => {
 
   it("stays if it has just been copied there for a note that is still being saved", async () => {
     const { store, disk, read } = openMemberStore({ [inPersonal]: "PNG" }, filesWith(stems.group, [withPicture]));
-    const rename = disk.rename.bind(disk);
-    vi.spyOn(disk, "rename").mockImplementation(async (draft, file, options) => {
-      await rename(draft, file, options);
-      if (file.path === inGroup) await store.change(entry, group, deletion);
+    const renameOver = disk.renameOver.bind(disk);
+    vi.spyOn(disk, "renameOver").mockImplementation(async (draft, file) => {
+      const isRenamed = await renameOver(draft, file);
+      if (file === inGroup) await store.change(entry, group, deletion);
+      return isRenamed;
     });
     await store.change(entry, group, { kind: "add", note: { ...withPicture, id: "n-2" } });
     expect([read(`${stems.group}.md`).includes("^n-1"), read(inGroup)]).toEqual([false, "PNG"]);

@@ -1,9 +1,10 @@
 // The lock that protects notes, in every interleaving of two windows, and its interaction with an open editor.
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import { applyChange, type DirtyDocument } from "../../../src/host/platform/apply-change";
+import { applyChange, type OpenDocument } from "../../../src/host/platform/apply-change";
 import {
   readWhenStable,
   replaceIfUnchanged,
+  replaceWhole,
   type SharedFile,
   withDraftsAdopted,
 } from "../../../src/host/platform/atomic-write";
@@ -11,10 +12,11 @@ import { describeSaveError } from "../../../src/base/save-error";
 import { allEndings, type Scenario } from "./interleavings";
 
 const append =
-  (note: string, document?: DirtyDocument) =>
+  (note: string, document?: OpenDocument) =>
   (file: SharedFile): Promise<void> =>
-    applyChange({ ...file, dirtyDocument: () => document, onRead: () => {} }, (text) =>
-      text.includes(note) ? text : text + note,
+    applyChange(
+      { ...file, dirtyDocument: () => document, visibleDocument: () => undefined, onRead: () => {} },
+      (text) => (text.includes(note) ? text : text + note),
     );
 
 /** Returns the distinct endings, as the files and then each window's result. */
@@ -27,17 +29,31 @@ const outcomes = async (scenario: Scenario<unknown>): Promise<readonly string[]>
 
 const old = { "notes.md": ["O", 0] } as const;
 
-describe("in every interleaving", () => {
+describe.each([
+  ["with an atomic rename", false],
+  ["without one", true],
+])("in every interleaving, %s", (_system, writesInPlace) => {
+  it("another program always finds the file", async () => {
+    const look = (file: SharedFile) => file.folder.stat(file.name).then(Boolean);
+    const whole = (file: SharedFile) => replaceWhole(file, Buffer.from("OA"));
+    for (const write of [append("A"), whole])
+      expect(await outcomes({ writesInPlace, files: old, windows: [write, look] })).toEqual(["OA  true"]);
+  });
+
   it("at most one of two writers replaces the same text, and the other leaves no draft", async () => {
     const windows = ["OA", "OB"].map((text) => (file: SharedFile) => replaceIfUnchanged(file, "O", text));
-    expect(await outcomes({ files: old, windows })).toEqual(["O false false", "OA true false", "OB false true"]);
+    expect(await outcomes({ writesInPlace, files: old, windows })).toEqual([
+      "O false false",
+      "OA true false",
+      "OB false true",
+    ]);
   });
 
   it.each([
     ["an existing file", old, ["OAB", "OBA"]],
     ["a new file", {}, ["AB", "BA"]],
   ])("two windows both add their note to %s", async (_, files, expected) => {
-    expect(await outcomes({ files, windows: [append("A"), append("B")] })).toEqual(expected);
+    expect(await outcomes({ writesInPlace, files, windows: [append("A"), append("B")] })).toEqual(expected);
   });
 
   it("listing a folder restores a file whose writer stopped between deleting it and renaming its draft", async () => {
@@ -45,7 +61,9 @@ describe("in every interleaving", () => {
       const names = await withDraftsAdopted(await file.folder.list(), (name) => ({ ...file, name }));
       return [names.includes(file.name), await file.folder.list()];
     };
-    expect(await outcomes({ files: { ".notes.md.x.tmp": ["OA", 0] }, windows: [list] })).toEqual(["OA true,notes.md"]);
+    expect(await outcomes({ writesInPlace, files: { ".notes.md.x.tmp": ["OA", 0] }, windows: [list] })).toEqual([
+      "OA true,notes.md",
+    ]);
   });
 
   it("a reader never finds the file empty, however often it is replaced", async () => {
@@ -53,13 +71,17 @@ describe("in every interleaving", () => {
       await replaceIfUnchanged(file, "O", "OA");
       await replaceIfUnchanged(file, "OA", "OAB");
     };
-    expect(await outcomes({ files: old, windows: [twice, readWhenStable] })).toEqual(["OAB  O", "OAB  OA", "OAB  OAB"]);
+    expect(await outcomes({ writesInPlace, files: old, windows: [twice, readWhenStable] })).toEqual([
+      "OAB  O",
+      "OAB  OA",
+      "OAB  OAB",
+    ]);
   });
 
   it("a crash loses no saved note and blocks no other window, even beside the draft of an earlier crash", async () => {
     const files = { ...old, ".notes.md.0-0.tmp": ["stale", 0] } as const;
     const crashing = (file: SharedFile) => replaceIfUnchanged(file, "O", "OA").then(() => {});
-    const endings = await allEndings({ files, windows: [crashing, append("B")], mayCrash: true });
+    const endings = await allEndings({ writesInPlace, files, windows: [crashing, append("B")], mayCrash: true });
     expect(new Set(endings.map((ending) => ending.files["notes.md"]))).toEqual(new Set(["OB", "OAB"]));
   });
 });
@@ -78,13 +100,14 @@ it("two windows that write conflicting values at almost the same time both finis
       read: (name) => Promise.resolve(files.get(name)),
       stat: (name) => Promise.resolve(files.has(name) ? { mtime: Date.now(), isLink: false } : undefined),
       write: (name, bytes) => Promise.resolve(void files.set(name, bytes)),
-      rename: (from, to) => Promise.resolve(files.set(to, files.get(from)!).delete(from)),
+      rename: () => Promise.resolve(false),
+      renameOver: (from, to) => Promise.resolve(files.set(to, files.get(from)!).delete(from)),
       discard: (name) => Promise.resolve(void files.delete(name)),
     },
   };
   const set = async (value: string, afterMs: number): Promise<string> => {
     await file.sleep(afterMs);
-    const target = { ...file, dirtyDocument: () => undefined, onRead: () => {} };
+    const target = { ...file, dirtyDocument: () => undefined, visibleDocument: () => undefined, onRead: () => {} };
     return applyChange(target, () => value).then(() => "saved", String);
   };
   const results = Promise.all([set("page 3", 0), set("page 9", 20)]);
@@ -93,17 +116,19 @@ it("two windows that write conflicting values at almost the same time both finis
   expect(await readWhenStable(file)).toMatch(/^page [39]$/);
 });
 
-describe("a rename that fails", () => {
-  /** Adds a note through a folder whose first `times` renames throw, and then adds another. */
-  async function addTwoNotes(code: string, times: number, when: "before" | "after") {
+describe.each([
+  ["a change", append("A")],
+  ["a whole file", (file: SharedFile) => replaceWhole(file, Buffer.from("OA"))],
+])("a rename of %s that fails", (_, write) => {
+  /** Writes through a folder whose first `times` renames throw, and then adds another note. */
+  async function addTwoNotes(code: string, times: number) {
     const window = async (file: SharedFile): Promise<string> => {
       let left = times;
-      const rename: SharedFile["folder"]["rename"] = async (from, to, overwrite) => {
-        if (left-- <= 0) return file.folder.rename(from, to, overwrite);
-        if (overwrite && when === "after") await file.folder.discard(to);
-        throw new Error(`${code}: rename`);
+      const renameOver = async (from: string, to: string): Promise<boolean> => {
+        if (left-- <= 0) return file.folder.renameOver!(from, to);
+        throw Object.assign(new Error(`${code}: rename`), { code, syscall: "rename" });
       };
-      const message = await append("A")({ ...file, folder: { ...file.folder, rename } }).then(
+      const message = await write({ ...file, folder: { ...file.folder, renameOver } }).then(
         () => "saved",
         (error: unknown) => describeSaveError(error, "notes.md", "note"),
       );
@@ -115,23 +140,37 @@ describe("a rename that fails", () => {
   }
 
   it.each([
-    ["EPERM", 1, "after", "OAB", /^saved$/],
-    ["EIO", 1, "after", "OAB", /^saved$/],
-    ["EIO", Infinity, "after", "OAB", /EIO/],
-    ["EIO", Infinity, "before", "OB", /EIO/],
-    ["EBUSY", 3, "before", "OAB", /^saved$/],
-    ["EBUSY", Infinity, "before", "OB", /another program is using notes\.md/],
-    ["EPERM", Infinity, "after", "OAB", /another program is using/],
-  ] as const)("with %s, %d times, %s the old file is deleted, loses no note", async (code, times, when, text, said) => {
-    expect(await addTwoNotes(code, times, when)).toEqual([{ "notes.md": text }, expect.stringMatching(said)]);
+    ["EPERM", 1, "OAB", /^saved$/],
+    ["EACCES", 2, "OAB", /^saved$/],
+    ["EBUSY", 3, "OAB", /^saved$/],
+    ["EIO", 1, "OB", /EIO/],
+    ["EBUSY", Infinity, "OB", /another program is using notes\.md/],
+  ] as const)("with %s, %d times, loses no note", async (code, times, text, said) => {
+    expect(await addTwoNotes(code, times)).toEqual([{ "notes.md": text }, expect.stringMatching(said)]);
   });
+});
+
+it.each([
+  ["through the editor, which would otherwise be behind at the next keystroke", "O", ["OA", "O"]],
+  ["on disk if the editor is already behind", "Older", ["Older", "OA"]],
+])("a file that is on screen is changed %s", async (_, shown, expected) => {
+  let text = shown;
+  const document: OpenDocument = {
+    text: () => text,
+    replace: async (after) => (text = after) !== "",
+    save: async () => true,
+  };
+  const editors = { dirtyDocument: () => undefined, visibleDocument: () => document, onRead: () => {} };
+  const add = (file: SharedFile) => applyChange({ ...file, ...editors }, (before) => `${before}A`);
+  const [ending] = await allEndings({ files: old, windows: [add] });
+  expect([text, ending?.files["notes.md"]]).toEqual(expected);
 });
 
 describe("an editor with unsaved edits", () => {
   async function addNote(refusals: number) {
     let text = "Typed";
     let saved = "";
-    const document: DirtyDocument = {
+    const document: OpenDocument = {
       text: () => text,
       replace: (after) => Promise.resolve((text = after) !== ""),
       save: () => Promise.resolve(refusals-- <= 0 && (saved = text) !== ""),
@@ -153,7 +192,7 @@ describe("an editor with unsaved edits", () => {
 
   it("keeps what is typed into it while the change is being prepared", async () => {
     let text = "Typed";
-    const document: DirtyDocument = {
+    const document: OpenDocument = {
       text: () => text,
       replace: (after) => Promise.resolve((text = after) !== ""),
       save: () => Promise.resolve(true),
@@ -163,7 +202,10 @@ describe("an editor with unsaved edits", () => {
       return `${before} A`;
     };
     const add = (file: SharedFile) =>
-      applyChange({ ...file, dirtyDocument: () => document, onRead: () => {} }, whileTyping);
+      applyChange(
+        { ...file, dirtyDocument: () => document, visibleDocument: () => undefined, onRead: () => {} },
+        whileTyping,
+      );
     await allEndings({ files: {}, windows: [add] });
     expect(text).toBe("Typed more A");
   });
@@ -176,7 +218,7 @@ describe("an editor with unsaved edits", () => {
 });
 
 it("a note that an open editor rejects is not reported as saved", async () => {
-  const document: DirtyDocument = { text: () => "Typed", replace: async () => false, save: async () => true };
+  const document: OpenDocument = { text: () => "Typed", replace: async () => false, save: async () => true };
   await expect(allEndings({ files: {}, windows: [append("A", document)] })).rejects.toThrow("unsaved edits");
 });
 

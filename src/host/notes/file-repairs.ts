@@ -8,14 +8,22 @@ import {
   parseAnchorsFile,
   serializeAnchorsFile,
   withAnchorsFields,
+  withTombstone,
 } from "../../reading/notes/anchors-file";
 import { fileIdIn, formatFileId } from "../../reading/notes/file-identity";
 import { withPropertiesOfCopy } from "../../reading/notes/front-matter";
-import { changesFromCopy, unmergedLines } from "../../reading/notes/merge-copy";
+import { changesFromCopy, deletedElsewhere, fingerprintOf, unmergedLines } from "../../reading/notes/merge-copy";
 import { withLinkSetApart, withNotesLeftElsewhere } from "../../reading/notes/moved-notes";
 import { isSummary, type Note } from "../../reading/model/note";
 import type { NoteChange } from "../../reading/notes/note-change";
-import { type NoteFileContents, readNotes, reasonNotToWrite, summaryIn, titleOf } from "../../reading/notes/notes";
+import {
+  deleteNote,
+  type NoteFileContents,
+  readNotes,
+  reasonNotToWrite,
+  summaryIn,
+  titleOf,
+} from "../../reading/notes/notes";
 import { parseNotesFile } from "../../reading/notes/notes-file";
 import { withCoverAsTag } from "../../reading/publishing/privacy";
 import { isPrivateNotesFile } from "../../reading/publishing/private-files";
@@ -146,15 +154,34 @@ export class FileRepairs {
     );
   }
 
-  /** Gives the original whatever its copy holds, and then moves the copy out of sight. */
+  /** Gives the original whatever its copy holds or has deleted, and then moves the copy out of sight. */
   async mergeCopy(entry: SessionEntry, { file, anchors, original }: Omit<FileCopy, "folder">): Promise<Merged> {
     const { session } = entry;
-    const markdown = /\.md$/i.test(file.path) ? await this.#disk.read(file) : "";
+    const hasMarkdown = /\.md$/i.test(file.path);
+    const copied = hasMarkdown ? await this.#disk.read(file) : "";
     const anchorTexts = await Promise.all([...anchors, original.anchors].map((uri) => this.#disk.read(uri)));
-    const refusal = anchorTexts.map((text) => reasonNotToWrite({ markdown, anchors: text })).find(Boolean);
+    const refusal = anchorTexts.map((text) => reasonNotToWrite({ markdown: copied, anchors: text })).find(Boolean);
     if (refusal !== undefined) throw new Error(refusal);
-    const texts = { markdown, anchors: anchorTexts.reduce((merged, text) => mergeMissingAnchors(merged, text)) };
-    await this.#files.change(original.anchors, (text) => mergeMissingAnchors(text, texts.anchors));
+    const allAnchors = anchorTexts.reduce((merged, text) => mergeMissingAnchors(merged, text));
+    const notesIn = (text: string): readonly Note[] => readNotes(text, allAnchors, session).notes;
+    const [ours, theirs] = [notesIn(await this.#disk.read(original.markdown)), notesIn(copied)];
+    // A sync program settles each file's conflict separately, so either side's tombstones may be in either file.
+    const anchorFiles = anchorTexts.map((text) => parseAnchorsFile(text) ?? {});
+    const deletedHere = deletedElsewhere(theirs, ours, anchorFiles);
+    const deletedThere = hasMarkdown ? deletedElsewhere(ours, theirs, anchorFiles) : [];
+    for (const { id, body } of deletedThere)
+      await this.#store.change(entry, original, { kind: "delete", id, seenBody: body });
+    const texts = deletedHere.reduce(
+      (rest, { id }) => {
+        const change = deleteNote(rest, session, id);
+        return change.kind === "changed" ? change.texts : rest;
+      },
+      { markdown: copied, anchors: allAnchors },
+    );
+    const { markdown } = texts;
+    await this.#files.change(original.anchors, (text) =>
+      withTombstones(mergeMissingAnchors(text, texts.anchors), [...deletedHere, ...deletedThere]),
+    );
     const links = this.#store.index.relinking([{ entry, files: noteFilesFor(file) }], { entry, files: original });
     const copies = [summaryIn(texts, session, "") ?? [], readNotes(markdown, texts.anchors, session).notes]
       .flat()
@@ -198,4 +225,10 @@ export class FileRepairs {
       combinedCount: edits.filter(({ original: note, fields }) => fields.body && !isSummary(note)).length,
     };
   }
+}
+
+function withTombstones(text: string, notes: readonly Note[]): string {
+  const file = parseAnchorsFile(text);
+  if (!file || notes.length === 0) return text;
+  return serializeAnchorsFile(notes.reduce((each, note) => withTombstone(each, note.id, fingerprintOf(note)), file));
 }

@@ -1,7 +1,9 @@
 // Carries out the steps of a plan. The files are the source of truth: each step is applied to their contents on disk,
 // so that no change made in another window or in an editor is lost, and the index follows.
 import { isSummary, isSummaryId, type Note } from "../../reading/model/note";
+import { fingerprintOf } from "../../reading/notes/merge-copy";
 import type { AddedNote, NoteChange } from "../../reading/notes/note-change";
+import type { NoteFileContents } from "../../reading/notes/notes";
 import { reusingLast } from "../../reading/notes/reuse-last";
 import type { PastDeletion } from "../../reading/notes/undo-deletion";
 import type { NoteFiles } from "../library/note-locations";
@@ -149,11 +151,14 @@ export class NoteWriter {
   }
 
   #delete(place: Place, deletion: Deletion): Promise<void> {
-    return this.#pairs.delete(place, deletion.id, (texts) => {
+    let fingerprint: string | undefined;
+    const withoutNote = (texts: NoteFileContents): string => {
       const decided = decideDeletion(texts, place.entry.session, deletion);
       if (decided) this.#deletions = [...this.#deletions, decided].slice(-deletionsMax);
+      if (decided && !deletion.isMoved) fingerprint = fingerprintOf(decided.note);
       return decided?.after ?? texts.markdown;
-    });
+    };
+    return this.#pairs.delete(place, deletion.id, withoutNote, () => fingerprint);
   }
 
   #write(place: Place, edit: PairEdit, details: NewDetails = {}): Promise<void> {

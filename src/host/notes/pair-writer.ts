@@ -1,7 +1,13 @@
 // Writes the two files of a pair, in an order that is safe to interrupt. An anchor without its note is harmless, but a
 // note without its anchor loses its position. The anchors therefore gain a note first, and lose it last.
 import * as vscode from "vscode";
-import { parseAnchorsFile, serializeAnchorsFile, withoutAnchor } from "../../reading/notes/anchors-file";
+import {
+  parseAnchorsFile,
+  serializeAnchorsFile,
+  tombstoneOf,
+  withoutAnchor,
+  withTombstone,
+} from "../../reading/notes/anchors-file";
 import { withAnchorsOfCopies } from "../../reading/notes/note-copies";
 import { completedAnchors, type NoteFileContents } from "../../reading/notes/notes";
 import { type DetailsOptions, withPaperDetails } from "../../reading/notes/paper-details";
@@ -95,8 +101,16 @@ export class PairWriter implements vscode.Disposable {
     });
   }
 
-  /** Writes the Markdown that `withoutNote` returns, and then removes the note's anchor. */
-  delete(place: NotePlace, id: string, withoutNote: (texts: NoteFileContents) => string): Promise<void> {
+  /**
+   * Writes the Markdown that `withoutNote` returns, and then removes the note's anchor. A tombstone takes its place if
+   * `fingerprint` then returns one.
+   */
+  delete(
+    place: NotePlace,
+    id: string,
+    withoutNote: (texts: NoteFileContents) => string,
+    fingerprint: () => string | undefined,
+  ): Promise<void> {
     const { markdown, anchors } = place.files;
     return this.guard(markdown, async () => {
       await this.#adoptCopiedAnchors(place);
@@ -110,7 +124,7 @@ export class PairWriter implements vscode.Disposable {
         if (after !== text && complete(stored) !== stored) await this.#files.change(anchors, complete);
         return after;
       });
-      await this.#removeAnchor(anchors, id);
+      await this.#removeAnchor(anchors, id, fingerprint());
     });
   }
 
@@ -182,10 +196,13 @@ export class PairWriter implements vscode.Disposable {
     await this.#files.change(files.anchors, (anchors) => withAnchorsOfCopies({ markdown, anchors }, copies));
   }
 
-  #removeAnchor(anchors: vscode.Uri, id: string): Promise<void> {
+  #removeAnchor(anchors: vscode.Uri, id: string, fingerprint?: string): Promise<void> {
     return this.#files.change(anchors, (text) => {
       const file = parseAnchorsFile(text);
-      return file === undefined || text === "" ? text : serializeAnchorsFile(withoutAnchor(file, id));
+      if (file === undefined || text === "") return text;
+      if (fingerprint !== undefined) return serializeAnchorsFile(withTombstone(file, id, fingerprint));
+      // A repeated deletion finds no note, and must leave the first one's tombstone.
+      return tombstoneOf(file, id) === undefined ? serializeAnchorsFile(withoutAnchor(file, id)) : text;
     });
   }
 

@@ -1,5 +1,6 @@
 // The format of the anchors file: JSON beside the Markdown that records what each note is attached to, in the terms of
 // the W3C annotation model. Unknown fields are preserved. Each anchor is one line, so that Git merges them whole.
+// A deleted note leaves a tombstone in place of its anchor, so that a merge does not bring it back.
 import { isObject, type JsonObject, parseJson, stringOrEmpty } from "../../base/json";
 import { memoize } from "../../base/maps";
 import { findMergeConflicts, keepFirstSides, keepSecondSides } from "../markdown/conflict";
@@ -52,7 +53,14 @@ export function parseAnchorsFile(text: string): AnchorsFile | undefined {
   if (conflicts.length === 0) return parseJsonAnchors(text);
   const ours = parseJsonAnchors(keepFirstSides(text, conflicts));
   const theirs = parseJsonAnchors(keepSecondSides(text, conflicts));
-  return ours && theirs && withMissingAnchors(ours, theirs);
+  if (!ours || !theirs) return undefined;
+  // The Markdown may have the same conflict, whose merge needs both a note's anchor and its tombstone.
+  const merged = withMissingAnchors(ours, theirs);
+  const notes = Object.entries(entries(merged)).map(([id, entry]) => {
+    const deleted = tombstoneOf(ours, id) ?? tombstoneOf(theirs, id);
+    return [id, deleted !== undefined && isObject(entry) ? { ...entry, deleted } : entry];
+  });
+  return { ...merged, notes: Object.fromEntries(notes) };
 }
 
 function parseJsonAnchors(text: string): AnchorsFile | undefined {
@@ -188,7 +196,7 @@ export function withAnchors(
 function entryOf(anchor: NoteAnchor, existing: unknown): JsonObject {
   const old = isObject(existing) ? existing : {};
   const oldTarget = isObject(old["target"]) ? old["target"] : {};
-  const { cited: _, ...rest } = old;
+  const { cited: _, deleted: __, ...rest } = old;
   return {
     ...rest,
     ...(anchor.cited ? { cited: citationAnchorToJson(anchor.cited) } : {}),
@@ -208,9 +216,23 @@ export function withoutAnchor(file: AnchorsFile, id: string): AnchorsFile {
   return { ...file, notes: Object.fromEntries(Object.entries(entries(file)).filter(([key]) => key !== id)) };
 }
 
+/** Replaces a note's anchor with a tombstone, which holds a fingerprint of the note as it was deleted. */
+export const withTombstone = (file: AnchorsFile, id: string, fingerprint: string): AnchorsFile => ({
+  ...file,
+  notes: { ...entries(file), [id]: { deleted: fingerprint } },
+});
+
+/** Returns the fingerprint with which a note was deleted. */
+export function tombstoneOf(file: AnchorsFile, id: string): string | undefined {
+  const entry = entries(file)[id];
+  return (isObject(entry) && stringOrEmpty(entry["deleted"])) || undefined;
+}
+
+const isTombstone = (entry: unknown): boolean => isObject(entry) && "deleted" in entry && !("target" in entry);
+
 /** Returns the id of the session that the notes belong to; undefined if there is none, or more than one. */
 export function sessionIdInAnchors(file: AnchorsFile): string | undefined {
-  const sessions = new Set(Object.values(entries(file)).map(sessionOf));
+  const sessions = new Set(anchoredNoteIds(file).map((id) => sessionOf(entries(file)[id])));
   if (sessions.size === 0) return summaryAnchorOf(file).source || undefined;
   return sessions.size === 1 ? [...sessions][0] : undefined;
 }
@@ -222,7 +244,10 @@ export function summaryAnchorOf(file: AnchorsFile): { readonly source: string; r
 }
 
 function withMissingAnchors(file: AnchorsFile, other: AnchorsFile): AnchorsFile {
-  const missing = Object.entries(entries(other)).filter(([id]) => !Object.hasOwn(entries(file), id));
+  // An anchor replaces a tombstone, because its note is being restored.
+  const missing = Object.entries(entries(other)).filter(
+    ([id, entry]) => !Object.hasOwn(entries(file), id) || (isTombstone(entries(file)[id]) && !isTombstone(entry)),
+  );
   return { ...other, ...file, notes: Object.fromEntries([...Object.entries(entries(file)), ...missing]) };
 }
 
@@ -279,4 +304,5 @@ function entries(file: AnchorsFile): JsonObject {
 }
 
 /** Returns the note ids in file order. */
-export const anchoredNoteIds = (file: AnchorsFile): readonly string[] => Object.keys(entries(file));
+export const anchoredNoteIds = (file: AnchorsFile): readonly string[] =>
+  Object.entries(entries(file)).flatMap(([id, entry]) => (isTombstone(entry) ? [] : id));

@@ -1,16 +1,34 @@
 // Merges the notes of a conflict copy with the original's, by id. Their common ancestor is unknown, so no text is
-// dropped, and a note that only one side has deleted returns.
+// dropped, except for a note that one side has deleted and the other has not changed.
 import { collapseWhitespace, foldedWords } from "../../base/text";
+import { hashText } from "../hash";
 import { readBlocks, splitIntoLines } from "../markdown/block-model";
 import { outsideComments } from "../publishing/comments";
 import { isPrivateNote, withCoverAsTag } from "../publishing/privacy";
 import { isSummary, type Note, sameCitation } from "../model/note";
+import { type AnchorsFile, tombstoneOf } from "./anchors-file";
 import type { NoteFields } from "./note-change";
 
 interface CopyChanges {
   readonly added: readonly Note[];
   readonly edits: readonly { readonly original: Note; readonly fields: NoteFields }[];
 }
+
+/** Stored in a tombstone, so the result must never change. */
+export const fingerprintOf = ({ kind, done, body }: Note): string =>
+  hashText(JSON.stringify([kind, done, collapseWhitespace(body)]));
+
+/** Returns those of one side's notes that the other side lacks because it deleted them, just as they are here. */
+export const deletedElsewhere = (
+  notes: readonly Note[],
+  others: readonly Note[],
+  anchors: readonly AnchorsFile[],
+): readonly Note[] =>
+  notes.filter(
+    (note) =>
+      anchors.some((file) => tombstoneOf(file, note.id) === fingerprintOf(note)) &&
+      !others.some(({ id }) => id === note.id),
+  );
 
 /** Returns the changes that give the original the notes of the copy. A note that is private in either stays so. */
 export function changesFromCopy(originals: readonly Note[], copies: readonly Note[]): CopyChanges {

@@ -280,6 +280,59 @@ describe("merging a Git conflict", () => {
   });
 });
 
+describe("a note that one computer has deleted", () => {
+  const [markdown, anchors] = [`${personal}.md`, `${personal}.anchors.json`];
+  const asCopy = (path: string): string => path.replace(personal, personal + copyMark);
+
+  /** Returns the files of a computer that has deleted the second of two notes, and perhaps undone that. */
+  async function afterDeleting(isUndone = false): Promise<Record<string, string>> {
+    const { store, entry, files, textAt } = await start(pair(personal, [first, second]));
+    await store.change(entry, files.personal, { kind: "delete", id: second.id });
+    if (isUndone) await store.change(entry, files.personal, { kind: "add", note: second });
+    return { [markdown]: textAt(markdown)!, [anchors]: textAt(anchors)! };
+  }
+
+  it.each([
+    ["neither file", []],
+    ["both files", [markdown, anchors]],
+    ["only its Markdown", [markdown]],
+    ["only its anchors", [anchors]],
+  ])("stays deleted if that computer loses the conflict on %s", async (_, lost) => {
+    const [deleting, other] = [await afterDeleting(), pair(personal, [first, second, third])];
+    const sides = [markdown, anchors].flatMap((path) => {
+      const [winner, loser] = lost.includes(path) ? [other, deleting] : [deleting, other];
+      return [
+        [path, winner[path]],
+        [asCopy(path), loser[path]],
+      ];
+    });
+    const { report, bodies } = await start(Object.fromEntries(sides));
+    expect((await report(["Merge"])).at(-1)).toMatch(/^Merged into “9-test.md”. The copy/);
+    expect([await bodies(), await report([])]).toEqual([["First", "Third"], []]);
+  });
+
+  it("stays deleted after a Git conflict in both files", async () => {
+    const [ours, theirs] = [await afterDeleting(), pair(personal, [first, second, third])];
+    const both = (path: string) => [path, `<<<<<<< ours\n${ours[path]}=======\n${theirs[path]}>>>>>>> theirs\n`];
+    const { report, bodies } = await start(Object.fromEntries([markdown, anchors].map(both)));
+    await report(["Merge"]);
+    expect(await bodies()).toEqual(["First", "Third"]);
+  });
+
+  it("returns if the other computer has written more in it", async () => {
+    const edited = pair(personal + copyMark, [first, { ...second, body: "Second thoughts" }]);
+    const { report, bodies } = await start({ ...(await afterDeleting()), ...edited });
+    await report(["Merge"]);
+    expect(await bodies()).toEqual(["First", "Second thoughts"]);
+  });
+
+  it("is not deleted again once that has been undone", async () => {
+    const { report, bodies } = await start({ ...(await afterDeleting(true)), ...pair(personal + copyMark, [third]) });
+    await report(["Merge"]);
+    expect(await bodies()).toEqual(["First", "Second", "Third"]);
+  });
+});
+
 describe("merging a copy", () => {
   const extended = (each: NewNote, more: string): NewNote => ({ ...each, body: `${each.body}\n\n${more}` });
   const copyOf = (stem: string, ...notes: readonly NewNote[]) => pair(stem + copyMark, notes);

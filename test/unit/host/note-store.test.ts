@@ -74,7 +74,12 @@ describe("a note", () => {
     await save(add({ id: "n-2", body: "Second" }));
     for (let times = 0; times < 2; times++) await save({ kind: "delete", id: note.id, seenBody: note.body });
     await expect(save(rewrite("Late"))).rejects.toThrow("no longer exists");
-    expect([files.markdown, files.anchors].map((file) => textOf(file).match(/\bn-\d/g))).toEqual([["n-2"], ["n-2"]]);
+    expect(textOf(files.markdown).match(/\bn-\d/g)).toEqual(["n-2"]);
+    expect(JSON.parse(textOf(files.anchors)).notes).toEqual({
+      "n-1": { deleted: expect.any(String) },
+      "n-2": expect.objectContaining({ target: expect.anything() }),
+      end: null,
+    });
   });
 
   it("keeps its text and anchor if it was changed since the reader chose to delete it", async () => {

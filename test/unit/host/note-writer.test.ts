@@ -62,7 +62,7 @@ it.each([
     disk.put(`/club/spring/${name.replace(/\.\w+$/, " (conflicted copy 2027-01-05)$&")}`, text.replace("First", body));
   await vi.advanceTimersByTimeAsync(5000);
   await save({ kind: "delete", id: "n-1" });
-  const holders = Object.values(disk.textsUnder("/club")).filter((text) => text.includes("n-1"));
+  const holders = Object.values(disk.textsUnder("/club")).filter((text) => /n-1(?!": \{"deleted")/.test(text));
   expect([holders.length, world.messages]).toEqual([stays ? 2 : 0, messages]);
 });
 

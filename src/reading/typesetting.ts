@@ -19,6 +19,7 @@ export { withoutPrivateFields } from "./publishing/private-fields";
 export { forAudience } from "./publishing/public-minutes";
 export {
   commentaryAsGuide,
+  deletedPassages,
   linesOfRemark,
   renderCommentary,
   withAddition,

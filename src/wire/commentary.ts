@@ -11,7 +11,13 @@ export const remarksSchema = z.custom<Remarks>((value) =>
   Array.isArray((value as Partial<Remarks> | undefined)?.remarks),
 );
 
-const commentarySchema = z.object({ remarks: remarksSchema, model: z.string(), isFinished: z.boolean() });
+const commentarySchema = z.object({
+  remarks: remarksSchema,
+  model: z.string(),
+  isFinished: z.boolean(),
+  /** The passages whose remarks the reader has deleted, each with "…" between its fragments. */
+  deleted: z.array(z.string()),
+});
 export type Commentary = z.infer<typeof commentarySchema>;
 
 export const commentaryContract = {

@@ -6,19 +6,20 @@
 //   paper: "title:thepaperstitle"     the paper's id, and for a PDF of the reader's own also `pdf`, its fingerprint
 //   model: "Some Model"
 //   unfinished: true                  until the last of the model's replies has arrived
+//   deleted: "A passage ¶ Another"    until then, the passages whose remarks the reader has deleted
 //   ---
 //
 // Each edit leaves the reader's own corrections as they are, and changes nothing if it is repeated.
 import { collapseWhitespace } from "../../base/text";
 import { endingInBlankLine, keepingLineEndings, withLineFeeds } from "../lossless";
-import { findFrontMatter, withoutFrontMatter } from "../markdown/front-matter";
+import { findFrontMatter, propertyIn, withoutFrontMatter } from "../markdown/front-matter";
 import type { LabRegistry, Reading } from "../model/session";
 import { isPrivateFile } from "../publishing/private-files";
 import { remarksFolder } from "../session/remarks-file";
 import { parseRemarks } from "./parse-remarks";
 import { publicRemarksText } from "./public-remarks";
 import { renderRemarks, type Subject } from "./reading-remarks";
-import { briefHeading, commentaryReading, type Remarks, type WrittenRemark } from "./remark";
+import { briefHeading, commentaryReading, quotationOf, type Remarks, type WrittenRemark } from "./remark";
 
 /** JSON is valid YAML, and quotes whatever a PDF may contain. */
 const yamlFields = (fields: object, indent = ""): string =>
@@ -31,6 +32,13 @@ const yamlFields = (fields: object, indent = ""): string =>
     .join("");
 
 const unfinishedLine = "unfinished: true\n";
+
+const deletedLine = /^deleted:[^\n]*\n/m;
+const passageSeparator = " ¶ ";
+
+/** Returns the passages on which the model must not write again, each with "…" between its fragments. */
+export const deletedPassages = (text: string): readonly string[] =>
+  propertyIn(text, "deleted").split(passageSeparator).filter(Boolean);
 
 interface CommentaryHeader {
   readonly title: string;
@@ -61,24 +69,38 @@ export const withAddition = (text: string, header: CommentaryHeader, addition: C
       const isUnder = body.match(/^## [^\n]*/gm)?.at(-1) === wanted;
       body = `${endingInBlankLine(body) || "\n"}${isUnder ? "" : `${wanted}\n\n`}${markdown}\n`;
     }
-    return (addition.isFinished ? head.replace(unfinishedLine, "") : head) + body;
+    return (addition.isFinished ? head.replace(unfinishedLine, "").replace(deletedLine, "") : head) + body;
   });
+
+function parseBody(text: string, registry: LabRegistry) {
+  const context = { groups: [], registry, home: () => undefined };
+  return parseRemarks(withoutFrontMatter(text), { id: commentaryReading, title: "" }, context);
+}
 
 /** Returns the 0-based lines of a remark in a commentary or any other remarks file, or undefined if it has gone. */
 export function linesOfRemark(text: string, id: string, registry: LabRegistry) {
   const offset = findFrontMatter(text)?.bodyLine ?? 0;
-  const context = { groups: [], registry, home: () => undefined };
-  const lines = parseRemarks(withoutFrontMatter(text), { id: commentaryReading, title: "" }, context).lines.get(id);
+  const lines = parseBody(text, registry).lines.get(id);
   return lines && { start: offset + lines.cue, end: offset + lines.end };
 }
 
+/** An unfinished commentary records the remark's passage. */
 export const withoutRemark = (text: string, id: string, registry: LabRegistry): string =>
   keepingLineEndings(text, (before) => {
     const lines = before.split("\n");
     const { start = 0, end = 0 } = linesOfRemark(before, id, registry) ?? {};
-    return lines
+    const after = lines
       .toSpliced(start, end - start + Number(end > 0 && lines[end] === "" && end < lines.length - 1))
       .join("\n");
+    const remark = parseBody(before, registry).remarks.find((each) => each.id === id);
+    if (!remark) return after;
+    const deleted = [...deletedPassages(before), quotationOf(remark.fragments)].join(passageSeparator);
+    const head = after.slice(0, findFrontMatter(after)?.bodyOffset ?? 0);
+    if (!head.includes(unfinishedLine)) return after;
+    const recorded = head
+      .replace(deletedLine, "")
+      .replace(unfinishedLine, () => unfinishedLine + yamlFields({ deleted }));
+    return recorded + after.slice(head.length);
   });
 
 /** The front matter may make the whole file private. */

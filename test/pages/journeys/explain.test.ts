@@ -255,6 +255,34 @@ End of commentary`,
   expect(await pane.locator(".idea").count()).toBe(0);
 });
 
+test("Continue does not bring back a remark that has been deleted", async () => {
+  const { page, editor } = await openPaper(printed, { viewport });
+  const on = (number: number) => `Remark: Why case ${number}?\nPassage: in case ${number}.\nBecause it must.\n`;
+  world.languageModels = [
+    scriptedModel([
+      [`Idea: A lock is lent.\n${on(241)}${on(242)}`, new Promise(() => {})],
+      `${on(241)}${on(243)}End of commentary`,
+    ]),
+  ];
+  const pane = besideText(page);
+  await textIsRead(page);
+  await press(page, "Explain this paper");
+  await press(page, "Allow for this paper");
+  await pane.getByText(/1 remark so far/).waitFor();
+  await press(page, "Stop");
+  await bars(page).first().click();
+  await choose(page, "Delete this remark");
+  await eventually(() => bars(page).count()).toBe(0);
+  await press(page, "Continue");
+  await pane.getByText("1 remark by Oracle").waitFor();
+  await editor.settled();
+  expect(
+    Object.values(editor.disk.textsUnder(`${home}/commentaries`))
+      .join()
+      .match(/Why case \d+/g),
+  ).toEqual(["Why case 243"]);
+});
+
 test("a paper that does not fit goes part by part, and a failure or Stop keeps what has arrived", async () => {
   const { page } = await openPaper(printed, { viewport });
   const on = (number: number) => `Remark: Why case ${number}?\nPassage: in case ${number}.\nBecause it must.\n`;

@@ -43,12 +43,13 @@ export class ServedCommentary {
   async read(): Promise<Commentary | undefined> {
     const file = await this.#ownFile();
     if (!file) return undefined;
-    const [text, { renderCommentary }] = await Promise.all([texts.read(file), lazy.typesetting()]);
+    const [text, { deletedPassages, renderCommentary }] = await Promise.all([texts.read(file), lazy.typesetting()]);
     const { season, session } = this.#page.entry();
     return {
       remarks: renderCommentary(text, { season, session, reading: this.id }, this.#dependencies.library.known),
       model: propertyIn(text, "model"),
       isFinished: propertyIn(text, "unfinished") !== "true",
+      deleted: [...deletedPassages(text)],
     };
   }
 

@@ -9,7 +9,7 @@ import {
   writeRemark,
 } from "../../../reading/ask/commentary-reply";
 import { type CommentaryRequest, commentaryRequests } from "../../../reading/ask/commentary-request";
-import { locateRemarks } from "../../../reading/remarks/locate-remarks";
+import { locatePassage, locateRemarks } from "../../../reading/remarks/locate-remarks";
 import { noRemarks, type WrittenRemark } from "../../../reading/remarks/remark";
 import { ignoring } from "../../../wire/failures";
 import { commentaryLengthMax, type LanguageModel } from "../../../wire/language-model";
@@ -37,6 +37,8 @@ export class Explanation extends Exchange {
   readonly privacyNotice = "This paper is private, so it is not sent to a model.";
   /** The passages that have a remark. */
   #spans: readonly TextSpan[] = [];
+  /** The passages whose remarks the reader has deleted. */
+  #deleted: readonly TextSpan[] = [];
   /** The offset in the paper's text up to which replies have been complete. */
   #covered = 0;
   #needsBrief = true;
@@ -73,6 +75,11 @@ export class Explanation extends Exchange {
     const { title, consentKey, pdf, menu, drafted = noRemarks } = await loadSource(undefined, reading.id, path, host);
     if (!pdf) throw new Error("This PDF has no text to send.");
     this.#spans = locateRemarks(drafted, pdf.passages).map(({ span }) => span);
+    const { commentary } = await this.editor("commentary", { reading: reading.id });
+    this.#deleted = (commentary?.deleted ?? []).flatMap((passage) => {
+      const fragments = passage.split(" … ").map((words) => ({ words }));
+      return locatePassage(fragments, pdf.passages)?.span ?? [];
+    });
     this.#needsBrief &&= !drafted.brief;
     const figures = menu.filter(({ kind }) => kind === "figure");
     const paper = { ...pdf, title, consentKey, figures, steps: reading.steps };
@@ -86,7 +93,7 @@ export class Explanation extends Exchange {
   }
 
   get #from(): number {
-    return Math.max(this.#covered, ...this.#spans.map(({ end }) => end));
+    return Math.max(this.#covered, ...[...this.#spans, ...this.#deleted].map(({ end }) => end));
   }
 
   #requests({ passages, ...paper }: Paper, room: number): readonly CommentaryRequest[] {
@@ -165,13 +172,14 @@ export class Explanation extends Exchange {
     };
   }
 
-  /** Returns false if the remark cannot be placed, or its passage has one already. */
+  /** Returns false if the remark cannot be placed, or its passage has or had one already. */
   #add(source: string, paper: Paper): boolean {
     const remark = writeRemark(source, paper);
     if (!remark) this.#droppedCount++;
     if (!remark || this.#spans.some(({ start, end }) => start <= remark.span.start && remark.span.start < end))
       return false;
     const { span, ...written } = remark;
+    if (this.#deleted.some(({ start, end }) => start < span.end && span.start < end)) return false;
     this.#spans = [...this.#spans, span];
     this.#unsaved.remarks = [...this.#unsaved.remarks, written];
     return true;

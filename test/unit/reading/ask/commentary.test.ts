@@ -20,12 +20,13 @@ import { PassageFinder } from "../../../../src/reading/papers/passages";
 import { hasPrivateMarks } from "../../../../src/reading/publishing/privacy";
 import {
   commentaryAsGuide,
+  deletedPassages,
   renderCommentary,
   withAddition,
   withoutRemark,
 } from "../../../../src/reading/remarks/commentary-file";
 import { locateRemarks } from "../../../../src/reading/remarks/locate-remarks";
-import type { Remarks } from "../../../../src/reading/remarks/remark";
+import { quotationOf, type Remarks } from "../../../../src/reading/remarks/remark";
 import { remarksProblems } from "../../../../src/reading/remarks/remarks-problems";
 import { readSeason } from "../../../../src/reading/season/read-season";
 import { prepareSite } from "../../../../src/site/publishing";
@@ -161,6 +162,14 @@ describe("the file", () => {
     expect([begun, finished].map((text) => text.includes("unfinished: true"))).toEqual([true, false]);
     expect(finished).toBe(fileOf(ferryReply).replace("sell tickets", "sell fares").replaceAll("\n", "\r\n"));
     expect(fileOf(rest, true, finished)).toBe(finished);
+  });
+
+  it("records the passages of deleted remarks until it is finished", () => {
+    const file = fileOf(ferryReply, false);
+    const remarks = shown(file).remarks.slice(1);
+    const without = remarks.reduce((text, { id }) => withoutRemark(text, id, knownLabs), file);
+    expect(deletedPassages(without)).toEqual(remarks.map(({ fragments }) => quotationOf(fragments)));
+    expect(fileOf("", true, without)).not.toContain("deleted");
   });
 
   it.each([0, 1, 2])("loses only remark %i when that is deleted", (at) => {

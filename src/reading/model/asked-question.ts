@@ -15,6 +15,8 @@ export interface SavedAnswer {
   readonly model: string;
   /** Set if the model was not given the whole paper, such as "from pages 5–8 only". In Markdown. */
   readonly basis?: string | undefined;
+  /** Set if the reader stopped the model, or its reply broke off. */
+  readonly isUnfinished?: true | undefined;
   /** In Markdown, without the label. */
   readonly text: string;
 }
@@ -26,6 +28,8 @@ export interface QuestionTurn {
 
 /** What a reader asks by leaving the question empty. */
 export const blankQuestion = "Explain this";
+
+const unfinishedLabel = ", unfinished";
 
 const partPattern =
   /(?<=^|\n)(?:> \*\*Answer by ([^\n]+?) \(a language model\)(?:, ([^\n*]+))?\*\*(?=\n|$)((?:\n>[^\n]*)*)|\*\*Follow-up:\*\* ([^\n]+))/g;
@@ -49,21 +53,41 @@ export function withoutAnswers(body: string): string {
 export function turnsIn(body: string): readonly [QuestionTurn, ...QuestionTurn[]] {
   const parts = answerParts(body);
   const turns: [QuestionTurn, ...QuestionTurn[]] = [{ question: body.slice(0, parts[0]?.index).trim() }];
-  for (const { 1: model = "", 2: basis, 3: quoted = "", 4: followUp } of parts) {
+  for (const { 1: model = "", 2: details, 3: quoted = "", 4: followUp } of parts) {
     const { question, answer } = turns.at(-1) ?? turns[0];
     if (followUp === undefined && !answer) turns.pop();
     const text = quoted.replaceAll(/\n> ?/g, "\n").trim();
-    turns.push(followUp === undefined ? { question, answer: { model, basis, text } } : { question: followUp.trim() });
+    turns.push(
+      followUp === undefined
+        ? { question, answer: { model, ...readDetails(details), text } }
+        : { question: followUp.trim() },
+    );
   }
   return turns;
 }
 
+function readDetails(details: string | undefined): Pick<SavedAnswer, "basis" | "isUnfinished"> {
+  if (!`, ${details}`.endsWith(unfinishedLabel)) return { basis: details };
+  return { basis: details?.slice(0, -unfinishedLabel.length) || undefined, isUnfinished: true };
+}
+
+export function lastTurnIn(body: string): QuestionTurn {
+  const turns = turnsIn(body);
+  return turns.at(-1) ?? turns[0];
+}
+
+export const isAnswered = ({ answer }: QuestionTurn): boolean => answer !== undefined && !answer.isUnfinished;
+
 export const firstAnswerIn = (body: string): SavedAnswer | undefined => turnsIn(body)[0].answer;
 
-export function withAnswer(body: string, { model, basis, text }: SavedAnswer): string {
-  const label = `**Answer by ${model} (a language model)${basis === undefined ? "" : `, ${basis}`}**`;
-  const lines = [label, "", ...text.split("\n")].map((line) => `> ${line}`.trimEnd());
-  return `${body.trimEnd()}\n\n${lines.join("\n")}`;
+/** Appends an answer to the last question, or replaces the unfinished one that it has. */
+export function withAnswer(body: string, { model, basis, isUnfinished, text }: SavedAnswer): string {
+  const details = (basis === undefined ? "" : `, ${basis}`) + (isUnfinished ? unfinishedLabel : "");
+  const lines = [`**Answer by ${model} (a language model)${details}**`, "", ...text.split("\n")];
+  const answer = lines.map((line) => `> ${line}`.trimEnd()).join("\n");
+  const last = answerParts(body).at(-1);
+  if (!last || !readDetails(last[2]).isUnfinished) return `${body.trimEnd()}\n\n${answer}`;
+  return body.slice(0, last.index) + answer + body.slice(last.index + last[0].length);
 }
 
 /** `question` is one line. */

@@ -187,7 +187,7 @@ test("a failure says why and keeps the question, and consent for a guide does no
   const model = scriptedModel([
     ...failures.map(([piece]) => ["Half an answer", piece]),
     "Picture: none",
-    ["Half an answer", new Promise<string>(() => {})],
+    ["Half an answer, and more", new Promise<string>(() => {})],
     "It lends the key {{the keeper lends out the only key}}.",
   ]);
   world.languageModels = [model];
@@ -199,18 +199,21 @@ test("a failure says why and keeps the question, and consent for a guide does no
     await pane.getByRole("alert").getByText(message).waitFor();
     await press(page, "Try again");
   }
-  await pane.getByText("Half an answer").waitFor();
+  await pane.getByText("Half an answer, and more").waitFor();
   await press(page, "Stop");
+  await pane.getByText("This answer is unfinished.").waitFor();
   await editor.settled();
   expect(model.tokens.at(-1)?.isCancellationRequested).toBe(true);
-  expect((await storedNotes()).map(({ body }) => body)).toEqual(["Who has the key?"]);
+  expect((await storedNotes()).map(({ body }) => body)).toEqual([
+    "Who has the key?\n\n> **Answer by Oracle (a language model), without the paper, unfinished**\n>\n> Half an answer, and more",
+  ]);
 
   await press(page, "Try again");
-  await pane.getByText("The model did not have the PDF").waitFor();
+  await pane.getByText("It lends the key").waitFor();
   expect(await pane.getByRole("link").count()).toBe(0);
   await editor.settled();
   expect((await storedNotes())[0]?.body).toMatch(
-    /\(a language model\), without the paper\*\*\n>\n> It lends the key\.$/,
+    /^Who has the key\?\n\n[^\n]+\(a language model\), without the paper\*\*\n>\n> It lends the key\.$/,
   );
 
   await window.act(({ paperFiles }) => paperFiles.attach(entry, "island", uriOf("/downloads/island.pdf")));

@@ -4,7 +4,7 @@ import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { isOwnPicture, pictureOf } from "../../../reading/ask/pictures";
 import { readReply } from "../../../reading/ask/reply";
 import { readSavedReply } from "../../../reading/ask/saved-reply";
-import { blankQuestion, literalText, turnsIn } from "../../../reading/model/asked-question";
+import { blankQuestion, isAnswered, lastTurnIn, literalText, turnsIn } from "../../../reading/model/asked-question";
 import { castsFor } from "../../../reading/model/scene";
 import type { PathStep } from "../../../reading/path/path";
 import { Icon } from "../../../views/icon";
@@ -57,7 +57,11 @@ export function AnswerPane(props: AnswerProps): JSX.Element {
   const { run } = useStore(host.pane.store);
   const { value: firstSource } = useLoaded(() => conversation.source());
   const source = conversation.latestSource ?? firstSource;
-  useLayoutEffect(() => void (question.sends && !conversation.isBusy && conversation.ask()), [question]);
+  useLayoutEffect(() => {
+    // An unfinished answer is replaced only on request.
+    if (question.sends && !conversation.isBusy && !lastTurnIn(conversation.note.current.body).answer)
+      conversation.ask();
+  }, [question]);
   const { root, close } = usePaneLife(props, conversation, visit);
   const note = conversation.note.current;
   const { isOwn } = conversation.note;
@@ -68,7 +72,7 @@ export function AnswerPane(props: AnswerProps): JSX.Element {
   const [chosen, choose] = useState<{ readonly index: number; readonly of: number }>();
   const open = chosen?.of === turns.length ? chosen.index : turns.length - 1;
   const turn = turns[open] ?? turns[0];
-  const isPending = isOwn && !turn.answer && open === turns.length - 1;
+  const isPending = isOwn && !isAnswered(turn) && open === turns.length - 1;
   const writing = isPending && phase.kind === "writing" ? phase : undefined;
   const saved = useMemo(() => turn.answer && readSavedReply(turn.answer.text), [turn.answer?.text]);
   const reply = writing ? readReply(writing.text, false) : saved;
@@ -102,11 +106,14 @@ export function AnswerPane(props: AnswerProps): JSX.Element {
         {titles.slice(0, open + 1)}
         <RelatedList {...{ conversation, source, visit }} question={turn.question} isFolded={reply !== undefined} />
         <div aria-live="polite" aria-busy={conversation.isBusy}>
-          {reply && <AnswerText {...{ reply, basis, source, visit }} isWriting={!!writing} />}
+          {reply && (
+            <AnswerText {...{ reply, basis, source, visit }} isWriting={!!writing} isUnfinished={!isAnswered(turn)} />
+          )}
           {isPending && (
             <PhaseView
               exchange={conversation}
               phase={phase}
+              askLabel={turn.answer ? "Ask again" : "Ask"}
               kept={conversation.note.isSaved ? "Your question is saved." : ""}
             />
           )}

@@ -20,9 +20,10 @@ interface TextProps extends Props {
   /** Set if the model was not given the whole paper. */
   readonly basis: string | undefined;
   readonly isWriting: boolean;
+  readonly isUnfinished: boolean;
 }
 
-export function AnswerText({ reply, basis, isWriting, ...props }: TextProps): JSX.Element {
+export function AnswerText({ reply, basis, isWriting, isUnfinished, ...props }: TextProps): JSX.Element {
   const { blocks, isPaperSilent } = reply;
   return (
     <div class="answer-text">
@@ -40,7 +41,10 @@ export function AnswerText({ reply, basis, isWriting, ...props }: TextProps): JS
       {isWriting ? (
         <p class="answer-waiting">Writing</p>
       ) : (
-        <p class="answer-note">{whatWasChecked(reply, basis, props.source)}</p>
+        <p class="answer-note">
+          {isUnfinished && <b>This answer is unfinished. </b>}
+          {whatWasChecked(reply, basis, props.source)}
+        </p>
       )}
     </div>
   );

@@ -1,11 +1,19 @@
 // Gets the answer to a note's last question, from the editor's language model or by copying and pasting, and saves it.
-// The questions and the finished answers are read from the note, so only the reply in progress is held here.
+// The questions and the saved answers are read from the note, so only the reply in progress is held here.
 import { collapseWhitespace } from "../../../base/text";
 import { withOfferedPicture } from "../../../reading/ask/pictures";
 import { readReply } from "../../../reading/ask/reply";
 import { answerRequest, type RequestParts } from "../../../reading/ask/request";
 import { readSavedReply, replyMarkdown } from "../../../reading/ask/saved-reply";
-import { blankQuestion, inertLine, turnsIn, withAnswer, withFollowUp } from "../../../reading/model/asked-question";
+import {
+  blankQuestion,
+  inertLine,
+  isAnswered,
+  lastTurnIn,
+  turnsIn,
+  withAnswer,
+  withFollowUp,
+} from "../../../reading/model/asked-question";
 import type { Path } from "../../../reading/path/path";
 import { hasPrivateMarks, isPrivateNote } from "../../../reading/publishing/privacy";
 import { type LanguageModel, replyLengthMax } from "../../../wire/language-model";
@@ -16,6 +24,14 @@ import { type AnswerSource, draftOn, loadSource, passageOf, readingOf, sectionOf
 import { Exchange, pastedModel, type Prepared, roomIn, type Route } from "./exchange";
 import type { QuestionNote } from "./question-note";
 import { streamReply } from "./stream-reply";
+
+/** A reply as the model wrote it, which may not be all of it. */
+interface Received {
+  readonly text: string;
+  readonly model: string;
+  readonly basis: string | undefined;
+  readonly isUnfinished?: true;
+}
 
 interface Question {
   readonly source: AnswerSource;
@@ -50,9 +66,9 @@ export class Conversation extends Exchange {
     return findRelated(host, { question: typed, selection, reading, section: sectionOf(note, host) });
   }
 
-  /** Sends the last question if the reader has allowed a model for this paper. Does nothing if it has an answer. */
+  /** Sends the last question if the reader has allowed a model for this paper. Does nothing once it is answered. */
   override ask(route?: Route): void {
-    if (this.note.isOwn && !turnsIn(this.note.current.body).at(-1)?.answer) super.ask(route);
+    if (this.note.isOwn && !isAnswered(lastTurnIn(this.note.current.body))) super.ask(route);
   }
 
   /** Saves the question before it is sent, so that a failure cannot lose it. */
@@ -73,7 +89,9 @@ export class Conversation extends Exchange {
       forChat: () => {
         const request = answerRequest(question.parts);
         const accept = (reply: string): string | undefined =>
-          this.#save(reply, pastedModel, request?.basis, question) ? undefined : "There is no answer in that text.";
+          this.#save({ text: reply, model: pastedModel, basis: request?.basis }, question)
+            ? undefined
+            : "There is no answer in that text.";
         return request && { text: request.text, replyLengthMax, accept };
       },
     };
@@ -88,16 +106,19 @@ export class Conversation extends Exchange {
     let turns = turnsIn(body);
     const typed = turns.at(-1) ?? turns[0];
     await withPublicText(body, (text) => void (turns = turnsIn(text)));
-    const { question, answer: isAnswered } = turns.at(-1) ?? turns[0];
+    const last = turns.at(-1) ?? turns[0];
+    const { question } = last;
     // The whole of the question was in a comment.
-    if (question === "" || isAnswered) return undefined;
+    if (question === "" || isAnswered(last)) return undefined;
     const [source, { context }] = await Promise.all([this.source(), this.related(typed.question)]);
     this.latestSource = source;
     const { title, pdf, menu, page } = source;
     // Once a question has an answer, the reader may have added notes of their own below its first paragraph.
-    const earlier = turns.flatMap(({ question: before, answer }) =>
-      answer ? { question: before.split(/\n\s*\n/)[0] ?? "", reply: readSavedReply(answer.text) } : [],
-    );
+    const earlier = turns
+      .slice(0, -1)
+      .flatMap(({ question: before, answer }) =>
+        answer ? { question: before.split(/\n\s*\n/)[0] ?? "", reply: readSavedReply(answer.text) } : [],
+      );
     const paper = pdf && { text: pdf.passages.paper, labels: pdf.labels };
     // The reader may have typed a comment into the quotation too.
     const quoted = passageOf(note, this.path);
@@ -113,23 +134,39 @@ export class Conversation extends Exchange {
     if (!request || !editor) throw new Error(`${model.name} cannot take enough text to answer. Choose a larger model.`);
     signal.throwIfAborted();
     const { basis } = request;
-    const report = (text: string): void =>
+    let received = "";
+    const report = (text: string): void => {
+      received = text;
       this.phase.dispatch({ kind: "writing", model: model.name, text, scope: basis });
+    };
     report("");
+    const turnCount = turnsIn(this.note.current.body).length;
+    const keepUnfinished = (): void => {
+      if (!this.note.isDeleted && turnsIn(this.note.current.body).length === turnCount)
+        this.#save({ text: received, model: model.name, basis, isUnfinished: true }, question);
+    };
+    // The stream notices a stop only at its next poll, by which time the reader may have asked again.
+    signal.addEventListener("abort", keepUnfinished);
     const text = await streamReply(
       editor,
       { paper: source.consentKey, id: model.id, text: request.text },
       signal,
       report,
-    );
+    )
+      .catch((error: unknown) => {
+        if (!signal.aborted) keepUnfinished();
+        throw error;
+      })
+      .finally(() => signal.removeEventListener("abort", keepUnfinished));
     if (this.note.isDeleted) return this.phase.dispatch({ kind: "idle" });
-    if (!this.#save(text, model.name, basis, question)) throw new Error(`${model.name} sent an empty reply.`);
+    if (!this.#save({ text, model: model.name, basis }, question))
+      throw new Error(`${model.name} sent an empty reply.`);
   }
 
-  /** Returns false if the text holds no answer. */
-  #save(text: string, model: string, basis: string | undefined, { source, parts }: Question): boolean {
+  /** Returns false if the text holds no answer, or is unfinished and no longer than the one that is saved. */
+  #save({ text, model, basis, isUnfinished }: Received, { source, parts }: Question): boolean {
     const { menu, pdf, find } = source;
-    const reply = withOfferedPicture(readReply(text, true), menu);
+    const reply = withOfferedPicture(readReply(text, !isUnfinished), menu);
     if (reply.blocks.length === 0 && !reply.isPaperSilent) return false;
     const markdown = replyMarkdown(
       reply,
@@ -140,10 +177,12 @@ export class Conversation extends Exchange {
         }),
     );
     // The basis names pages, whose labels come from the PDF.
-    const answer = { model: inertLine(model), basis: basis && inertLine(basis), text: markdown };
+    const answer = { model: inertLine(model), basis: basis && inertLine(basis), isUnfinished, text: markdown };
     const { body } = this.note.current;
+    const last = lastTurnIn(body);
+    if (isUnfinished && (isAnswered(last) || (last.answer?.text.length ?? 0) >= markdown.length)) return false;
     // If the follow-up was undone meanwhile, its answer would seem to belong to the question before.
-    const asked = turnsIn(body).at(-1)?.answer ? withFollowUp(body, collapseWhitespace(parts.question)) : body;
+    const asked = isAnswered(last) ? withFollowUp(body, collapseWhitespace(parts.question)) : body;
     this.note.write(withAnswer(asked, answer), "saving an answer");
     this.phase.dispatch({ kind: "idle" });
     return true;

@@ -10,8 +10,13 @@ interface Props<Kind = Phase["kind"]> {
   readonly phase: Phase & { readonly kind: Kind };
 }
 
-/** `kept` is a sentence on what a failure has not lost. */
-export function PhaseView({ exchange, phase, kept }: Props & { readonly kept: string }): JSX.Element | null {
+interface PhaseProps extends Props {
+  /** A sentence on what a failure has not lost. */
+  readonly kept: string;
+  readonly askLabel?: string;
+}
+
+export function PhaseView({ exchange, phase, kept, askLabel = "Ask" }: PhaseProps): JSX.Element | null {
   switch (phase.kind) {
     case "writing":
       return null;
@@ -26,7 +31,7 @@ export function PhaseView({ exchange, phase, kept }: Props & { readonly kept: st
     case "idle":
       return (
         <p class="answer-buttons">
-          <Button onClick={() => exchange.ask()}>Ask</Button>
+          <Button onClick={() => exchange.ask()}>{askLabel}</Button>
         </p>
       );
     case "failed":

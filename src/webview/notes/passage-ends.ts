@@ -1,5 +1,6 @@
-// Two buttons at the ends of the passage whose card has the focus. Dragging one, or pressing the arrow keys on it,
-// moves that end by whole words.
+// Two buttons at the ends of a passage. Dragging one, or pressing the arrow keys on it, moves that end by whole words.
+// They appear only on request, because they lie where a selection of the same words would start, and stay for as long
+// as they or the note's card have the focus.
 import { expandToWords, type TextSpan } from "../../reading/anchors/searchable-text";
 import { unspacedScriptPattern } from "../../reading/anchors/match-ignoring-spacing";
 import { htmlElement } from "../platform/html-element";
@@ -40,7 +41,9 @@ export class PassageEnds {
     document.addEventListener("scroll", () => this.#position(), { capture: true, passive: true });
   }
 
-  focus(): void {
+  /** Shows the ends of a note's passage, and focuses the last. */
+  adjust(id: string): void {
+    this.#show(id);
     this.#buttons.end.focus({ preventScroll: true });
     announce("The arrow keys move this end, Shift+Tab goes to the other, Enter saves and Escape cancels.");
   }
@@ -58,7 +61,8 @@ export class PassageEnds {
   #follow(focused: EventTarget | null): void {
     if (focused instanceof Node && this.#layer.contains(focused)) return;
     this.#save();
-    this.#show(focused instanceof Element ? focused.closest<HTMLElement>("[data-note]")?.dataset["note"] : undefined);
+    const id = focused instanceof Element ? focused.closest<HTMLElement>("[data-note]")?.dataset["note"] : undefined;
+    this.#show(id === this.#current?.passage.id ? id : undefined);
   }
 
   #show(id: string | undefined): void {
@@ -150,8 +154,10 @@ export class PassageEnds {
     });
     button.addEventListener("keydown", (event) => {
       if (event.key === "ArrowLeft" || event.key === "ArrowRight") this.#step(end, event.key === "ArrowRight");
-      else if (event.key === "Enter" || event.key === "Escape") this.#finish(event.key === "Enter");
-      else return;
+      else if (event.key === "Enter" || event.key === "Escape") {
+        this.#finish(event.key === "Enter");
+        this.#show(undefined);
+      } else return;
       event.preventDefault();
       event.stopPropagation();
     });

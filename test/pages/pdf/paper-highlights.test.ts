@@ -99,6 +99,7 @@ test("on a Mac, passages are highlighted, adjusted, coloured and listed", async 
   await step("the ends of a highlight are moved by dragging and by keyboard", async () => {
     await highlight(page, first);
     await line(page, first).click();
+    await page.getByRole("button", { name: "Adjust" }).click();
     await page.getByRole("button", { name: "End of the passage" }).hover();
     await page.mouse.down();
     const { x, y, width, height } = (await line(page, second).boundingBox()) ?? expect.fail();

@@ -104,7 +104,7 @@ describe("an end of a passage", () => {
     const saved: string[] = [];
     const save = ({ start, end }: TextSpan): void => void saved.push(paragraph.slice(start, end));
     const ends = new PassageEnds((id) => ({ id, text: page.text, span: note.span, save }));
-    page.find("[data-adjust]").focus();
+    ends.adjust("n-1");
     const pressOn = (end: string, keys: string): void => {
       const handle = control(`${end} of the passage`);
       handle.focus();

@@ -315,14 +315,14 @@ describe("Adjust", () => {
     ["End", 32, `${on} at dusk`],
     ["Start", 5, `keeper ${on}`],
   ])("by dragging the %s to %d leaves the note on “%s”", async (end, clientX, words) => {
-    const { fire, find, quoted } = await openGuide([{ on }]);
+    const { click, fire, find, quoted } = await openGuide([{ on }]);
     const caretRangeFromPoint = vi.fn((x: number) => {
       const range = document.createRange();
       range.setStart(find('[data-block="1"]').firstChild!, x);
       return range;
     });
     provide(document, { caretRangeFromPoint });
-    control("Edit").focus();
+    await click("Adjust");
     const handle = control(`${end} of the passage`);
     handle.dataset["box"] = "100 120";
     fire("pointermove", handle, { clientX: 20, clientY: 0 });
@@ -337,13 +337,15 @@ describe("Adjust", () => {
     ]);
   });
 
-  it("has handles only for a passage that is still in the text", async () => {
-    const { card } = await openGuide([{ on }, quoting("Nothing similar")]);
-    const hasHandles = (id: string): boolean => {
-      control("Edit", card(id)).focus();
-      return controlNames().includes("End of the passage");
-    };
-    expect(["n-1", "n-2"].map(hasHandles)).toEqual([true, false]);
+  it("shows no handle until it is pressed, so that a drag from the first letter selects", async () => {
+    const { click, press } = await openGuide([{ on }]);
+    const hasHandles = (): boolean => controlNames().includes("Start of the passage");
+    control("Edit").focus();
+    const seen = [hasHandles()];
+    await click("Adjust");
+    seen.push(hasHandles());
+    await press("Escape");
+    expect([...seen, hasHandles()]).toEqual([false, true, false]);
   });
 
   it("has no handles for another member's highlight, which a new one does not extend", async () => {

@@ -1,19 +1,19 @@
-// Finds the progress that versions 0.4 to 0.8 kept in the editor's global state. The original is left as it is.
+// Finds the progress that versions 0.4 to 0.8 kept in the editor's global state, and the wins that versions up to 0.13
+// did. The original is left as it is.
 import type { JsonObject } from "../base/json";
-import type { StateKey } from "../wire/stored-keys";
+import type { RetiredStateKey, StateKey } from "../wire/stored-keys";
+import { winRecords, winsSchema } from "../wire/wins";
 
 interface State {
   keys(): readonly string[];
-  get(key: StateKey): unknown;
+  get(key: StateKey | RetiredStateKey): unknown;
 }
 
 const isProgressKey = (key: string): key is StateKey => /^idsrg\.(?:paper |session |knownIdea\/)/.test(key);
 
 /** Returns the records by key. */
-export const progressInState = (state: State): JsonObject =>
-  Object.fromEntries(
-    state
-      .keys()
-      .filter(isProgressKey)
-      .map((key) => [key, state.get(key)]),
-  );
+export function progressInState(state: State): JsonObject {
+  const records = state.keys().flatMap((key) => (isProgressKey(key) ? [[key, state.get(key)] as const] : []));
+  const wins = winsSchema.safeParse(state.get("idsrg.wins")).data;
+  return Object.fromEntries([...records, ...(wins ? winRecords(wins) : [])]);
+}

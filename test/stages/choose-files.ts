@@ -37,7 +37,7 @@ const STORED_WORK: Guard = {
   tests: [
     /\/host\/(?:conflict-copies|file-(?:repairs|troubles)|home-folder|(?:hand-over|indexed|library|shown)-notes)\.test\./,
     /\/host\/(?:links|note-(?:audiences|file-finder|moves|saves|sources|writer)|shared-questions)\.test\./,
-    /\/host\/(?:my-papers|paper-(?:files|indexes|progress)|progress-(?:by-pdf|sync)|same-paper)\.test\./,
+    /\/host\/(?:my-papers|paper-(?:files|indexes|progress)|progress-(?:across-ports|by-pdf|sync)|same-paper)\.test\./,
     /\/webview\/(?:notes\/|reader\/note-|planner\/controls)|note-loss/,
   ],
 };

@@ -21,7 +21,7 @@ type Dependencies = Pick<
   Services,
   "context" | "library" | "linkBase" | "notes" | "papers" | "serializers" | "sessions"
 > &
-  Pick<LabPanelDependencies, "log" | "userLabs" | "panelHistory" | "progress" | "resources">;
+  Pick<LabPanelDependencies, "log" | "userLabs" | "panelHistory" | "progress" | "progressStore" | "resources">;
 
 export function registerLabs(
   services: Dependencies,

@@ -6,7 +6,7 @@ import { PanelResources } from "../platform/panel-resources";
 import { StandalonePapers } from "./papers/standalone-papers";
 import { SessionLibrary } from "./library";
 import { withMigratedUris } from "../../migrations/session-uris";
-import { type StateStore, ReadingProgress } from "./progress";
+import { type ListableStore, type StateStore, ReadingProgress } from "./progress";
 import { PaperProgress } from "./paper-progress";
 import { ProgressFile } from "./progress-file";
 import { errorMessage } from "../../base/errors";
@@ -33,6 +33,8 @@ export interface CoreServices {
   readonly standalonePapers: StandalonePapers;
   /** Workspace state, or global state if no folder is open. */
   readonly memory: StateStore;
+  /** The progress file. */
+  readonly progressStore: ListableStore;
   readonly progress: ReadingProgress;
   readonly paperProgress: PaperProgress;
   readonly resources: PanelResources;
@@ -76,6 +78,11 @@ export async function createCoreServices(context: vscode.ExtensionContext): Prom
     onUnreadable: reportProgress,
   });
   const paperProgress = new PaperProgress({ person, folder: memory, profile, folderId });
+  const progress = new ReadingProgress(memory, (error) => reportProgress(errorMessage(error)), {
+    store: person,
+    extensionUri: extensionUri.toString(),
+    accepts: (session) => library.isAnnotatable(session),
+  });
   const syncProgress = (): Promise<void> =>
     person.sync().catch((error: unknown) => reportProgress(errorMessage(error)));
   let indexReport: Promise<void> | undefined;
@@ -114,6 +121,10 @@ export async function createCoreServices(context: vscode.ExtensionContext): Prom
     syncProgress(),
     convertSharingBySettings(noteFolders, context.globalState).catch((error: unknown) => log.warn(String(error))),
   ]);
+  // A position can move once the library has found its session, and the file is known not to have a later one.
+  const migratePositions = (): void => void (person.hasBeenRead && progress.migrate());
+  migratePositions();
+  context.subscriptions.push(library.onDidRead(migratePositions));
   return {
     context,
     log,
@@ -125,9 +136,8 @@ export async function createCoreServices(context: vscode.ExtensionContext): Prom
     paperIndexes,
     standalonePapers,
     memory,
-    progress: new ReadingProgress(memory, (error) =>
-      warn(vscode.l10n.t("Your place was not saved: {0}", errorMessage(error))),
-    ),
+    progressStore: person,
+    progress,
     paperProgress,
     resources: new PanelResources(extensionUri, log),
     panelHistory: new PanelHistory<vscode.WebviewPanel>(),

@@ -96,6 +96,11 @@ export class SessionLibrary implements vscode.Disposable {
     return allSessions((await this.#snapshot()).openable);
   }
 
+  /** Whether a session is one of the catalogue's or of My papers, as they were last loaded. */
+  isAnnotatable(uri: string): boolean {
+    return this.#published?.annotatable.some(({ sessions }) => sessions.some((entry) => entry.uri === uri)) === true;
+  }
+
   /** Returns the openable sessions, and then those of folders that are not open, which may be on the same papers. */
   async everywhere(): Promise<readonly SessionEntry[]> {
     const here = await this.openable();

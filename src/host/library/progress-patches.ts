@@ -35,7 +35,7 @@ export class PendingPatches {
   async persist(): Promise<void> {
     const moving = this.#inMemory;
     if (moving.length === 0) return;
-    await this.#state.update(stateKey(), this.all);
+    await this.#state.update(stateKey(), withoutSuperseded(this.all));
     this.#inMemory = without(this.#inMemory, moving);
   }
 
@@ -52,3 +52,10 @@ export class PendingPatches {
 
 const without = (patches: readonly PendingPatch[], others: readonly PendingPatch[]): readonly PendingPatch[] =>
   patches.filter(({ id }) => !others.some((other) => other.id === id));
+
+/** Scrolling sets the same entries again and again, for as long as the file cannot be written. */
+function withoutSuperseded(patches: readonly PendingPatch[]): readonly PendingPatch[] {
+  const targetOf = ({ patch }: PendingPatch): string =>
+    JSON.stringify("entries" in patch ? [patch.key, Object.keys(patch.entries), patch.removed] : [patch.key]);
+  return uniqueBy(patches.toReversed(), targetOf).toReversed();
+}

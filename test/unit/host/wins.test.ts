@@ -2,13 +2,10 @@
 import { expect, it } from "vitest";
 import { winsHandlers } from "../../../src/host/panels/simulation/wins-handlers";
 import type { Wins } from "../../../src/wire/wins";
+import { MemoryStore } from "./memory-store";
 
 async function pooled(...pages: readonly Partial<Wins>[]): Promise<Wins | undefined> {
-  const values = new Map<string, unknown>();
-  const { poolWins } = winsHandlers({
-    get: (key) => values.get(key),
-    update: async (key, value) => void values.set(key, value),
-  });
+  const { poolWins } = winsHandlers(new MemoryStore());
   let total: Wins | undefined;
   for (const page of pages) total = await poolWins({ goals: {}, inventions: {}, ...page });
   return total;

@@ -36,6 +36,7 @@ import { relatedHandlers } from "./related-handlers";
 import { makeRoom } from "./make-room";
 import { type LabHandlerDependencies, paneRunHandlers } from "../simulation/lab-handlers";
 import { RealProgramRunner } from "../simulation/real-programs";
+import type { ListableStore } from "../../library/progress";
 import { winsHandlers } from "../simulation/wins-handlers";
 import { tabTitle } from "../../library/session-names";
 import { messagePageHtml } from "../../platform/webview-html";
@@ -58,6 +59,7 @@ export interface ReaderPanelDependencies extends AskDependencies, PaperDependenc
   /** Returns the notes, from any session, that link to this one. */
   mentionsOf(entry: SessionEntry): Promise<NoteBacklink[]>;
   readonly context: vscode.ExtensionContext;
+  readonly progressStore: ListableStore;
   readonly covers: Covers;
   readonly userLabs: UserLabs;
   /** Returns the services for the simulation beside the text. They are created after the sessions'. */
@@ -451,7 +453,7 @@ export class ReaderPanel {
       },
       ...pathHandlers(this.#dependencies, () => this.#entry),
       ...relatedHandlers(this.#dependencies, () => this.#entry),
-      ...winsHandlers(this.#dependencies.context.globalState),
+      ...winsHandlers(this.#dependencies.progressStore),
       makeRoom: async () => {
         // A preview beside its source leaves the layout alone.
         if (this.panel.active) await makeRoom(this.#dependencies.context.globalState);

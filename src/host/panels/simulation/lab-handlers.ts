@@ -13,7 +13,7 @@ import { winsHandlers } from "./wins-handlers";
 
 export interface LabHandlerDependencies extends Pick<
   CoreServices,
-  "context" | "progress" | "panelHistory" | "userLabs"
+  "context" | "progress" | "progressStore" | "panelHistory" | "userLabs"
 > {
   readonly sharing: RunSharing;
   openSession(lab: LabDescription, session: string, anchor: string | undefined): Promise<void>;
@@ -69,9 +69,9 @@ export function labHandlers(
   page: LabPage,
   dependencies: LabHandlerDependencies,
 ): Omit<LabHandlers, "ready"> {
-  const { context, progress, panelHistory, userLabs } = dependencies;
+  const { progress, progressStore, panelHistory, userLabs } = dependencies;
   return {
-    ...winsHandlers(context.globalState),
+    ...winsHandlers(progressStore),
     ...pageHandlers(page, dependencies),
     place: (saved) => progress.ran(saved),
     openSession: async ({ session, anchor }) => {

@@ -1,11 +1,18 @@
-// Keeps the wins of all pages in the editor's global state.
+// Keeps the wins of all pages with the rest of the reader's progress.
+import { isObject, type JsonObject } from "../../../base/json";
 import { uniqueBy } from "../../../base/maps";
 import type { RpcHandlers } from "../../../wire/rpc";
-import { type Wins, type winsContract, winsSchema } from "../../../wire/wins";
-import type { StateStore } from "../../library/progress";
+import {
+  goalPrefix,
+  goalWinsSchema,
+  inventionSchema,
+  winRecords,
+  type Wins,
+  type winsContract,
+  winsPrefix,
+} from "../../../wire/wins";
+import type { ListableStore } from "../../library/progress";
 import { isSameJson } from "../../library/progress-document";
-
-const storageKey = "idsrg.wins";
 
 type GoalWin = Wins["goals"][string][number];
 
@@ -29,11 +36,37 @@ function mergeWins(pooled: Wins, page: Wins): Wins {
   };
 }
 
-export const winsHandlers = (state: StateStore): RpcHandlers<typeof winsContract> => ({
+function recordOf(store: ListableStore, lab: string): JsonObject {
+  const record = store.get(`${winsPrefix}${lab}`);
+  return isObject(record) ? record : {};
+}
+
+/** Skips the entries that this version cannot read. */
+function storedWins(store: ListableStore): Wins {
+  const labs = store.keys().flatMap((key) => (key.startsWith(winsPrefix) ? key.slice(winsPrefix.length) : []));
+  const goalsOf = (lab: string): GoalWin[] =>
+    Object.entries(recordOf(store, lab))
+      .filter(([name]) => name.startsWith(goalPrefix))
+      .flatMap(([name, win]) => goalWinsSchema.safeParse([[name.slice(goalPrefix.length), win].flat()]).data ?? []);
+  const inventions = labs.flatMap((lab) => {
+    const invention = inventionSchema.safeParse(recordOf(store, lab)["invention"]).data;
+    return invention ? [[lab, invention] as const] : [];
+  });
+  return {
+    goals: Object.fromEntries(labs.map((lab) => [lab, goalsOf(lab)])),
+    inventions: Object.fromEntries(inventions),
+  };
+}
+
+export const winsHandlers = (store: ListableStore): RpcHandlers<typeof winsContract> => ({
   poolWins: async (wins) => {
-    const pooled = winsSchema.safeParse(state.get(storageKey)).data ?? { goals: {}, inventions: {} };
-    const merged = mergeWins(pooled, wins);
-    if (!isSameJson(merged, pooled)) await state.update(storageKey, merged);
+    const merged = mergeWins(storedWins(store), wins);
+    const writes = winRecords(merged).map(async ([key, entries]) => {
+      const before = recordOf(store, key.slice(winsPrefix.length));
+      const after = { ...before, ...entries };
+      if (!isSameJson(after, before)) await store.update(key, after);
+    });
+    await Promise.all(writes);
     return merged;
   },
 });

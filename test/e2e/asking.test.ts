@@ -5,7 +5,7 @@ import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
 import { runById, webviewFrame } from "../editor/drive";
 import { writeFiles } from "../editor/session";
-import { QUIET } from "../editor/settings";
+import { QUIET, READER_OPENS_PDFS } from "../editor/settings";
 import { step } from "../editor/step";
 import { START_MS } from "../editor/timeouts";
 import { line, printed } from "../pages/paper-parts";
@@ -13,7 +13,7 @@ import { useSession } from "./fixture";
 import { eventually, openSidebar, row } from "./panels";
 
 const session = useSession({
-  settings: { ...QUIET, "chat.disableAIFeatures": false },
+  settings: { ...QUIET, ...READER_OPENS_PDFS, "chat.disableAIFeatures": false },
   viewport: { width: 1138, height: 640 },
   files: { "island.pdf": printed },
 });

@@ -245,6 +245,7 @@ test("a PDF of the reader's own is opened from the sidebar, zoomed, annotated an
   await unfold(row(page, "My papers"));
   await row(page, "Open a PDF").click();
   await choosePdf("ledger.pdf", ledger());
+  await page.getByRole("button", { name: "Make Default" }).click();
   const paper = await webviewFrame(page, ".read-paper[aria-busy=false]");
   const line = paper
     .locator(finishedText)

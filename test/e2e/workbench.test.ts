@@ -14,7 +14,7 @@ import { pick, runById, setTheme, type Theme, THEMES, webviewFrame } from "../ed
 import { installTestEditor } from "../editor/installation";
 import { testProfile } from "../editor/server";
 import { dataOf } from "../editor/session";
-import { QUIET } from "../editor/settings";
+import { QUIET, READER_OPENS_PDFS } from "../editor/settings";
 import { START_MS } from "../editor/timeouts";
 import { step } from "../editor/step";
 import { DISPLAY_NAME, packageAs } from "../editor/vsix";
@@ -73,6 +73,7 @@ const session = useSession({
   },
   settings: {
     ...QUIET,
+    ...READER_OPENS_PDFS,
     "chat.disableAIFeatures": false,
     "security.workspace.trust.enabled": true,
     "security.workspace.trust.startupPrompt": "never",

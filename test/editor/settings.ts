@@ -50,6 +50,9 @@ export const QUIET: Settings = {
   "editor.accessibilitySupport": "off",
 };
 
+/** The setting of a user who has made the reader their default viewer. */
+export const READER_OPENS_PDFS: Settings = { "workbench.editorAssociations": { "*.pdf": "idsrg.paper" } };
+
 /**
  * The built-in extensions that users commonly have beside ours. The others slow down each window's start or use the
  * network. The workbench itself requires git-base and github-authentication.

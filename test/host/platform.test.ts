@@ -36,13 +36,22 @@ async function probe(fs: vscode.FileSystem, uris: typeof vscode.Uri, folder: str
   ]);
 }
 
-const setEditorAssociations = (associations: Readonly<Record<string, string>> | undefined): Thenable<void> =>
-  vscode.workspace
-    .getConfiguration("workbench")
-    .update("editorAssociations", associations, vscode.ConfigurationTarget.Global);
-
 describe("on this platform", () => {
   afterEach(closeAll);
+
+  it("the editor opens a PDF in the reader only on request", async () => {
+    const file = inWorkspace("chart.pdf");
+    await vscode.workspace.fs.writeFile(file, ledger("A Chart That a Script Has Made"));
+    const isInReader = (): boolean | undefined => {
+      const tab = vscode.window.tabGroups.activeTabGroup.activeTab;
+      return tab && tab.input instanceof vscode.TabInputCustom && tab.input.viewType === "idsrg.paper";
+    };
+    // With the editor's own viewer, the command may not return until the tab has closed.
+    void vscode.commands.executeCommand("vscode.open", file);
+    assertEqual(await eventually("its tab", isInReader), false, "the reader shows it");
+    await vscode.commands.executeCommand("idsrg.readPdf", file);
+    await eventually("the reader", () => isInReader() || undefined);
+  });
 
   it("a PDF's page reads its title, and its tab and its link follow a rename", async () => {
     const { library, paperFiles } = await theReader();
@@ -52,8 +61,6 @@ describe("on this platform", () => {
     const paper = await eventually("its title", async () =>
       (await library.standalone()).find((entry) => entry.session.title === title),
     );
-    // Otherwise the editor would reopen the file in our reader by itself.
-    await setEditorAssociations({ "*.pdf": "default" });
     const edit = new vscode.WorkspaceEdit();
     edit.renameFile(inWorkspace("inbox"), inWorkspace("read"));
     await vscode.workspace.applyEdit(edit);
@@ -61,7 +68,7 @@ describe("on this platform", () => {
       const [input, ...others] = vscode.window.tabGroups.all.flatMap(({ tabs }) => tabs.map((tab) => tab.input));
       const isReader = input instanceof vscode.TabInputCustom && input.uri.path.endsWith("/read/a.pdf");
       return (isReader && others.length === 0) || undefined;
-    }).finally(() => setEditorAssociations(undefined));
+    });
     await eventually(
       "its new link",
       async () => (await paperFiles.attachedFiles(paper)).get("a")?.path.endsWith("/read/a.pdf") || undefined,

@@ -58,7 +58,8 @@ export const sharingAs = (member: string) => ({ sharingAs: member });
 export class Machine {
   readonly disk = new MemoryDisk();
   readonly settings: Record<string, unknown>;
-  globalState = new MemoryStore();
+  /** The offer to become the default viewer has been made, so that it is not among the messages of every test. */
+  globalState = new MemoryStore({ "idsrg.hasOfferedPdfViewer": true });
   workspaceState = new MemoryStore();
   readonly #windows: (() => void)[] = [];
 

@@ -25,10 +25,11 @@ import { openExternal } from "../../platform/open-external";
 import { viewTypes } from "../../platform/view-types";
 import { watchFile } from "../../platform/watch-file";
 import type { ReaderPanels } from "../session/reader-panels";
+import { offerToBeDefaultViewer } from "./default-viewer";
 import { isOtherFile } from "./served-paper";
 import type { CoreServices } from "../../library/core";
 
-interface Dependencies extends Pick<CoreServices, "library" | "progress" | "resources"> {
+interface Dependencies extends Pick<CoreServices, "context" | "library" | "progress" | "resources"> {
   readonly drafts: Pick<Drafts, "all">;
   readonly notes: Pick<NoteStore, "prepare">;
   readonly paperFiles: PaperFiles;
@@ -127,6 +128,9 @@ export class PaperPanels {
     }
     const reader = this.#sessions().adopt(panel, entry, { reading, file });
     if (page) reader.navigate(navigation, false);
+    offerToBeDefaultViewer(this.#services.context.globalState).catch(
+      (error: unknown) => void vscode.window.showErrorMessage(errorMessage(error)),
+    );
   }
 
   /** Returns the reading of a session that is open in this editor group, and can take the place of a file's tab. */

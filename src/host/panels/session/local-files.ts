@@ -11,6 +11,7 @@ import type { SessionLibrary } from "../../library/library";
 import type { NoteStore } from "../../notes/note-store";
 import { readShownPicture } from "../../notes/shown-pictures";
 import { exists, listEntries, readImage } from "../../platform/files";
+import { openBeside } from "../paper/default-viewer";
 
 async function pathsUnder(folder: vscode.Uri): Promise<readonly string[]> {
   const paths: string[] = [];
@@ -49,7 +50,7 @@ export function localFileHandlers(
       const uri = await locate(path, guide);
       // Only slide decks go to another application, because the system would run a script or a program.
       if (/\.(?:pptx|odp|key)$/i.test(path) && vscode.workspace.isTrusted) await openExported(uri);
-      else await vscode.commands.executeCommand("vscode.open", uri, vscode.ViewColumn.Beside);
+      else await openBeside(uri);
     },
   };
 }

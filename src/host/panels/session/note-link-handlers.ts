@@ -20,6 +20,7 @@ import { viewTypes } from "../../platform/view-types";
 import { publicSession } from "../../../reading/publishing/privacy";
 import { paperFragmentPrefix } from "../../../wire/site-links";
 import { copyPreferredLink, sessionWebLink } from "../../library/web-links";
+import { openBeside } from "../paper/default-viewer";
 
 export interface NoteLinkDependencies extends Pick<CoreServices, "library" | "linkBase"> {
   readonly notes: NoteStore;
@@ -112,6 +113,3 @@ export function noteLinkHandlers(
     },
   };
 }
-
-const openBeside = (file: vscode.Uri): Thenable<unknown> =>
-  vscode.commands.executeCommand("vscode.open", file, vscode.ViewColumn.Beside);

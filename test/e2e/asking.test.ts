@@ -79,7 +79,7 @@ test("a question is answered by the editor's model, survives every failure, and 
       await pane.getByRole("alert").getByText(message).waitFor();
     }
     await shot("ask-failed");
-    expect([notes().includes("When is a lease no lock?"), notes().includes("Half an answer")]).toEqual([true, false]);
+    await eventually(notes).toMatch(/When is a lease no lock\?[^]*, unfinished\*\*\n>\n> Half an answer/);
   });
 
   await step("the answer is saved with its evidence, and no request held a note", async () => {
@@ -91,6 +91,7 @@ test("a question is answered by the editor's model, survives every failure, and 
     await pane.getByRole("figure", { name: "Figure 1" }).waitFor();
     await shot("ask-answered");
     await eventually(notes).toMatch(/Answer by Oracle \(a language model\)[^]*“a lease that has run out is no lock”/);
+    expect(notes()).not.toContain("Half an answer");
     expect(requests()).toContain("Figure 1 shows why");
     expect([notes().includes("Zqnote"), requests().includes("Zqnote")]).toEqual([true, false]);
   });

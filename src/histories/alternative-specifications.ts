@@ -23,6 +23,7 @@ export function* checkAlternativeSpecifications(
   verdict: Verdict,
   specification: Specification,
 ): Generator<CheckProgress, readonly AlternativeVerdict[], void> {
+  if (verdict.type === "undecided" && verdict.because === "omission") return [];
   const alternatives: AlternativeVerdict[] = [];
   const { model } = verdict;
   // If the user has yet to choose, the inferred model is one of the alternatives.

@@ -1,5 +1,5 @@
 // A guess is not a result. Turns a verdict into "undecided" if it rests on something that neither the file nor the user
-// has stated: the initial values, the model, or the transactions and calls that an excerpt omits.
+// has stated: the initial values, the model, the transactions and calls that an excerpt omits, or an unknown field.
 import { checkAlternativeSpecifications } from "./alternative-specifications";
 import { listInitialValues } from "./assumptions";
 import type { ParsedHistory } from "./formats/events";
@@ -13,10 +13,17 @@ type Doubt = Pick<Extract<Verdict, { type: "undecided" }>, "because" | "says">;
 
 /** Runs `check`, which returns a verdict for each model, and withdraws the verdicts that the history does not prove. */
 export function* checkWithoutGuessing(
-  { history, lacksCalls }: Pick<ParsedHistory, "history" | "lacksCalls">,
+  { history, lacksCalls, omission }: Pick<ParsedHistory, "history" | "lacksCalls" | "omission">,
   specification: Specification,
   check: (history: History, specification: Specification) => Work,
 ): Work {
+  if (omission !== undefined)
+    return (yield* check(history, specification)).map(({ model }) => ({
+      type: "undecided",
+      model,
+      because: "omission",
+      says: omission,
+    }));
   const { origin } = specification;
   const isExcerpt =
     history[0]?.kind === "txn" && (origin === "unknown" || (lacksCalls === true && origin !== "declared"));

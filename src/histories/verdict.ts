@@ -149,6 +149,7 @@ export type Verdict = { readonly levels?: LevelSummary } & (
         | "model"
         | "budget"
         | "ambiguous"
+        | "omission"
         | "unsupported"
         | "malformed"
         | "untested"

@@ -18,6 +18,8 @@ export interface RecordedEvent {
   readonly time: number | undefined;
   /** Whether this is a final read, made after the system has quiesced. */
   readonly isFinal?: boolean;
+  /** Describes a field of the event that was not understood. */
+  readonly omission?: string | undefined;
 }
 
 /** The interpretation of an event. */
@@ -43,11 +45,17 @@ export interface ParsedHistory extends InitialValues {
   readonly timesArePositions?: true;
   /** Set if some transactions were recorded without their calls, so that their start is unknown. */
   readonly lacksCalls?: true;
+  /** Why no verdict can be trusted: a part of the file that the parser could not take into account. */
+  readonly omission?: string;
   /** One sentence for each assumption or omission that the parser made. */
   readonly caveats: readonly string[];
 }
 /** A parsed history, or an error with its line if that is known. */
 export type ParseResult = ParsedHistory | { readonly problem: string; readonly line?: number };
+
+/** Adds an omission, if there is one, to a history that has none yet. */
+export const withOmission = <T extends ParseResult>(parsed: T, omission: string | undefined): T =>
+  omission === undefined || "problem" in parsed ? parsed : { omission, ...parsed };
 
 export const errorAtLine = (line: number, message: string): { readonly problem: string; readonly line: number } => ({
   problem: `Line ${line}: ${message}`,

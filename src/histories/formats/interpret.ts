@@ -22,12 +22,14 @@ export function interpretEvents(recorded: readonly RecordedEvent[]): ParseResult
     (caveat) => caveat !== undefined,
   );
   const { initial } = interpreter;
+  const omission = events.find((event) => event.omission !== undefined)?.omission;
   return {
     ...paired,
     history,
     ...(initial !== undefined && { initial, origin: "guessed" }),
     ...(orderCaveat === undefined && { timesArePositions: true }),
     ...(completed && { lacksCalls: true }),
+    ...(omission !== undefined && { omission }),
     caveats,
   };
 }

@@ -4,7 +4,7 @@
 // and end.
 import { isObject, type JsonObject } from "../../base/json";
 import { formatCount } from "../../base/text";
-import { type ParseResult, errorAtLine } from "./events";
+import { type ParseResult, errorAtLine, withOmission } from "./events";
 import {
   keyName,
   type History,
@@ -14,11 +14,24 @@ import {
   type JsonValue,
   withUniformShape,
 } from "../history";
-import { findField } from "./json-fields";
+import { findField, normalizeFieldName } from "./json-fields";
+import { findUnknownField, keyFields } from "./omissions";
 import { etcdOperations, isEtcdRequest } from "./parse-etcd";
 
 const startFields = ["call", "start", "starttime", "begin"];
 const operationFields = ["op", "type", "kind", "f", "operation"];
+const endFields = ["return", "end", "endtime", "finish"];
+const clientFields = ["clientid", "client", "process", "worker", "thread"];
+const valueFields = ["value", "val", "arg"];
+const expectedFields = ["from", "expected", "old"];
+const replacementFields = ["to", "new"];
+const failureFields = ["error", "err", "unknown", "timeout"];
+const successFields = ["ok", "success", "swapped"];
+const statusFields = ["status", "outcome"];
+
+const recordFields = [startFields, endFields, clientFields, "input", "output"].flat();
+const requestFields = [operationFields, keyFields, valueFields, expectedFields, replacementFields].flat();
+const responseFields = [valueFields, keyFields, failureFields, successFields, statusFields, "result"].flat();
 
 export const isCallRecord = (data: JsonObject): boolean =>
   findField(data, ...startFields) !== undefined && findField(data, "input", ...operationFields) !== undefined;
@@ -27,9 +40,12 @@ export function parseCallRecords(list: readonly unknown[], lines: readonly numbe
   const history: Operation[] = [];
   const lineOf: number[] = [];
   let omittedCount = 0;
+  let omission: string | undefined;
   for (const [index, data] of list.entries()) {
     const line = lines[index] ?? 1;
-    const operations = isEtcdRequest(findField(data, "input")) ? etcdOperations(data, history) : parseRecord(data);
+    const isEtcd = isEtcdRequest(findField(data, "input"));
+    const operations = isEtcd ? etcdOperations(data, history) : parseRecord(data);
+    if (!isEtcd) omission ??= findOmission(data, line);
     if (typeof operations === "string") return errorAtLine(line, operations);
     if (operations.length === 0) omittedCount++;
     for (const operation of operations) {
@@ -43,7 +59,23 @@ export function parseCallRecords(list: readonly unknown[], lines: readonly numbe
   if (problem !== undefined) return errorAtLine(lineOf[problem.index] ?? 1, problem.says);
   const omissionCaveat = `${formatCount(omittedCount, "operation")} left out: only reads and writes of a single key's current value are checked.`;
   const caveats = [...(omittedCount === 0 ? [] : [omissionCaveat]), ...(caveat === undefined ? [] : [caveat])];
-  return { history: assigned, lines: lineOf, caveats };
+  return withOmission({ history: assigned, lines: lineOf, caveats }, omission);
+}
+
+function findOmission(data: unknown, line: number): string | undefined {
+  const unknownIn = (part: unknown, known: readonly string[]): string | undefined => {
+    const names = isObject(part) ? Object.keys(part) : [];
+    return findUnknownField(
+      part,
+      names.filter((name) => known.includes(normalizeFieldName(name))),
+      line,
+    );
+  };
+  const input = findField(data, "input");
+  const own = isObject(input) ? recordFields : [...recordFields, ...requestFields, ...responseFields];
+  return (
+    unknownIn(data, own) ?? unknownIn(input, requestFields) ?? unknownIn(findField(data, "output"), responseFields)
+  );
 }
 
 /**
@@ -77,7 +109,7 @@ const successValues: readonly unknown[] = [undefined, null, false, "", "OK", "Er
 
 function parseRecord(data: unknown): readonly Operation[] | string {
   const call = findField(data, ...startFields);
-  const end = findField(data, "return", "end", "endtime", "finish");
+  const end = findField(data, ...endFields);
   const isFlat = !isObject(findField(data, "input"));
   const request = isFlat ? data : findField(data, "input");
   const response = isFlat ? (findField(data, "output") ?? data) : findField(data, "output");
@@ -86,15 +118,13 @@ function parseRecord(data: unknown): readonly Operation[] | string {
   const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined;
   if (kind === undefined)
     return `An input with the operation “${name}” is none that is known here: get, put, append, delete, cas.`;
-  const value = (findField(request, "value", "val", "arg") ?? null) as JsonValue;
+  const value = (findField(request, ...valueFields) ?? null) as JsonValue;
   const pair = [
-    findField(request, "from", "expected", "old") ?? null,
-    findField(request, "to", "new") ?? value,
+    findField(request, ...expectedFields) ?? null,
+    findField(request, ...replacementFields) ?? value,
   ] as JsonValue;
   const returned = typeof end === "number" ? end : undefined;
-  const hasNoError =
-    successValues.includes(findField(response, "error", "err", "unknown", "timeout")) &&
-    !(isFlat && isIndeterminate(data, kind));
+  const hasNoError = !isIndeterminate(response, kind) && !(isFlat && isIndeterminate(data, kind));
   const isOk = returned !== undefined && hasNoError;
   const result =
     (isObject(response) ? (findField(response, "result") ?? findField(response, "value", "val")) : response) ?? null;
@@ -103,12 +133,12 @@ function parseRecord(data: unknown): readonly Operation[] | string {
     kind === "read"
       ? (result as JsonValue)
       : kind === "cas"
-        ? findField(response, "ok", "success", "swapped") !== false
+        ? findField(response, ...successFields) !== false
         : undefined;
   return [
     withUniformShape({
-      process: String(findField(data, "clientid", "client", "process", "worker", "thread") ?? 0),
-      object: keyName((findField(request, "key") ?? "") as JsonValue),
+      process: String(findField(data, ...clientFields) ?? 0),
+      object: keyName((findField(request, ...keyFields) ?? "") as JsonValue),
       kind,
       invoked: call,
       input: kind === "read" || name === "delete" ? null : kind === "cas" ? pair : value,
@@ -119,9 +149,10 @@ function parseRecord(data: unknown): readonly Operation[] | string {
   ];
 }
 
-/** Whether a flat object reports an error. The outcome is then indeterminate, since it may have taken effect. */
+/** Whether a response or a flat object reports an error, after which the operation may or may not take effect. */
 function isIndeterminate(data: unknown, kind: OperationKind): boolean {
-  const status = findField(data, "status", "outcome");
+  const status = findField(data, ...statusFields);
+  if (failureFields.some((name) => !successValues.includes(findField(data, name)))) return true;
   const isFailed = kind !== "cas" && findField(data, "ok", "success") === false;
   return isFailed || (status !== undefined && !/^(?:ok|success|succeeded|done|200)$/i.test(String(status)));
 }

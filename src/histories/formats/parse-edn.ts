@@ -5,6 +5,7 @@ import { type ParseResult, type RecordedEvent } from "./events";
 import { interpretEvents } from "./interpret";
 import { keyName, type JsonValue } from "../history";
 import { isTransaction } from "./keys";
+import { findUnknownEventField } from "./omissions";
 
 export function parseEdnHistory(text: string): ParseResult {
   const events: RecordedEvent[] = [];
@@ -54,6 +55,8 @@ function parseEvent(
   let value: Edn | undefined;
   let time: Edn | undefined;
   let final: Edn | undefined;
+  let isNumbered = false;
+  let extra: Record<string, Edn> | undefined;
   for (let at = 0; at < map.keys.length; at++) {
     const field = map.values[at] as Edn;
     switch (map.keys[at]) {
@@ -67,7 +70,10 @@ function parseEvent(
         f = field;
         break;
       case ":key":
-        key = field;
+      case ":object":
+      case ":register":
+        if (key !== undefined) (extra ??= {})[String(nameOf(map.keys[at]))] = field;
+        key ??= field;
         break;
       case ":value":
         value = field;
@@ -78,6 +84,11 @@ function parseEvent(
       case ":final?":
         final = field;
         break;
+      case ":index":
+        isNumbered = true;
+        break;
+      default:
+        (extra ??= {})[String(nameOf(map.keys[at]))] = field;
     }
   }
   const eventType = parseEventType(nameOf(type));
@@ -99,6 +110,7 @@ function parseEvent(
     value: entry.value,
     time: typeof time === "number" ? time : undefined,
     isFinal: final === true,
+    omission: extra && findUnknownEventField({ type: eventType, line }, extra, isNumbered),
   };
 }
 

@@ -1,8 +1,9 @@
 // Detects a history's format from its content and parses it.
 import type { Operation } from "../history";
 import { guessInitialValues } from "../initial-values";
-import { type ParsedHistory, unknownFormat, errorAtLine } from "./events";
+import { type ParsedHistory, unknownFormat, errorAtLine, withOmission } from "./events";
 import { findMalformedTransaction } from "./malformed-transactions";
+import { findShortenedValue } from "./omissions";
 import { parseEdnHistory } from "./parse-edn";
 import { parseJsonHistory } from "./parse-json";
 import { isJepsenLog, parseJepsenLog } from "./parse-log";
@@ -35,7 +36,8 @@ export function parseHistory(text: string): ParseHistoryResult {
   const damaged = normalized.includes("\uFFFD") ? parsed.history.findIndex(hasLostCharacter) : -1;
   if (damaged >= 0) return errorAtLine(parsed.lines[damaged] ?? 1, lostCharacter);
   const guess = parsed.origin === undefined && !parsed.lacksCalls && guessInitialValues(parsed.history);
-  return findMalformedTransaction(parsed) ?? { ...withWritesAsCompareAndSets({ ...parsed, ...guess }), format };
+  const whole = withOmission({ ...parsed, ...guess }, findShortenedValue(parsed, normalized));
+  return findMalformedTransaction(parsed) ?? { ...withWritesAsCompareAndSets(whole), format };
 }
 
 const hasLostCharacter = (operation: Operation): boolean => JSON.stringify(operation).includes("\uFFFD");

@@ -1,12 +1,12 @@
 // Reads JSON histories: an array, an object with an `operations` array, or a sequence of objects. There are three kinds
 // of item:
 // - Our own have `process`, `kind` and `invoked`, and optionally `object`, `input`, `output`, `returned` and `status`.
-// An operation that returned defaults to "ok". `initial`, next to the array, is the initial value.
+// An operation that returned without an `error` defaults to "ok". `initial`, next to the array, is the initial value.
 // - Jepsen events have `process`, `type`, `f` and `value`.
 // - Porcupine operations have Call and Return (see parse-calls.ts).
-import { isObject } from "../../base/json";
+import { isObject, type JsonObject } from "../../base/json";
 import { upperFirst } from "../../base/text";
-import { type ParseResult, type RecordedEvent, errorAtLine, unknownFormat } from "./events";
+import { type ParseResult, type RecordedEvent, errorAtLine, unknownFormat, withOmission } from "./events";
 import { parseExactJson } from "./exact-json";
 import {
   keyName,
@@ -20,6 +20,14 @@ import { interpretEvents } from "./interpret";
 import { incrementResultsCaveat } from "./counters";
 import { isDelete, isIncrement } from "./operation-names";
 import { scanJsonLines } from "./json-lines";
+import {
+  describeErrorInSuccess,
+  errorFields,
+  findUnknownEventField,
+  findUnknownField,
+  isBlank,
+  keyFields,
+} from "./omissions";
 import { isCallRecord, parseCallRecords } from "./parse-calls";
 import { parseEventType } from "./parse-edn";
 
@@ -28,12 +36,13 @@ interface JsonItems {
   readonly list: readonly unknown[];
   readonly lines: readonly number[];
   readonly initial?: JsonValue;
+  readonly omission?: string | undefined;
 }
 
 export function parseJsonHistory(text: string): ParseResult {
   const items = /^\s*\{[^]*?\}\s*\n\{/.test(text) ? parseSequence(text) : parseDocument(text);
   if ("problem" in items) return items;
-  const parsed = parseItems(items);
+  const parsed = withOmission(parseItems(items), items.omission);
   const { initial } = items;
   return "problem" in parsed || initial === undefined ? parsed : { ...parsed, initial, origin: "declared" };
 }
@@ -46,15 +55,28 @@ function parseItems(items: JsonItems): ParseResult {
   if (list.length > 0 && !list.some((item) => isObject(item) && ("process" in item || "kind" in item)))
     return errorAtLine(lines[0] ?? 1, unknownFormat.problem);
   const history: Operation[] = [];
+  let omission: string | undefined;
   for (const [index, item] of list.entries()) {
     const operation = parseOperation(item);
     if (typeof operation === "string") return errorAtLine(lines[index] ?? 1, upperFirst(operation));
     history.push(operation);
+    omission ??= findOmission(item as JsonObject, lines[index] ?? 1);
   }
   if (history.length === 0) return { problem: "No operations found." };
   const problem = findMalformedOperation(history);
   if (problem !== undefined) return errorAtLine(lines[problem.index] ?? 1, problem.says);
-  return { history, lines, caveats: describeResults(list) };
+  return withOmission({ history, lines, caveats: describeResults(list) }, omission);
+}
+
+const keyFieldOf = (data: JsonObject): string => keyFields.find((name) => !isBlank(data[name])) ?? "object";
+const errorFieldOf = (data: JsonObject): string | undefined => errorFields.find((name) => data[name]);
+
+const operationFields = ["process", "kind", "input", "output", "invoked", "returned", "status", "version", "final"];
+
+function findOmission(data: JsonObject, line: number): string | undefined {
+  const error = errorFieldOf(data);
+  if (error !== undefined && data["status"] === "ok") return describeErrorInSuccess(error, line);
+  return findUnknownField(data, [...operationFields, ...errorFields, keyFieldOf(data)], line);
 }
 
 /** Parses a sequence of objects, each starting on a new line. */
@@ -87,7 +109,8 @@ function parseDocument(text: string): JsonItems | { readonly problem: string; re
     };
   }
   const initial = isObject(data) ? data["initial"] : undefined;
-  return { list, lines: scanned.lines, ...(initial === undefined ? {} : { initial: initial as JsonValue }) };
+  const omission = isObject(data) && !isEvent(data) ? findUnknownField(data, ["operations", "initial"]) : undefined;
+  return { list, lines: scanned.lines, omission, ...(initial === undefined ? {} : { initial: initial as JsonValue }) };
 }
 
 /** Whether an item is a Jepsen event. `f` is optional, because the transaction lists in papers omit it. */
@@ -102,7 +125,7 @@ function parseEvents({ list, lines }: JsonItems): ParseResult {
   for (const [index, item] of list.entries()) {
     const line = lines[index] ?? 1;
     if (!isObject(item)) return errorAtLine(line, "Every event must be a map.");
-    const { process, type, f, key, value, time } = item;
+    const { process, type, f, [keyFieldOf(item)]: key, value, time, final, "final?": isFinal, ...extra } = item;
     const parsedType = eventType(type);
     if (parsedType === undefined) return errorAtLine(line, "The type of an event is invoke, ok, fail or info.");
     if (!isName(process)) return errorAtLine(line, "An event has a process, a number or a text.");
@@ -115,7 +138,8 @@ function parseEvents({ list, lines }: JsonItems): ParseResult {
       key: key === null ? undefined : (key as JsonValue | undefined),
       value: (value ?? null) as JsonValue,
       time: typeof time === "number" ? time : undefined,
-      ...(item["final?"] === true || item["final"] === true ? { isFinal: true } : {}),
+      ...(isFinal === true || final === true ? { isFinal: true } : {}),
+      omission: findUnknownEventField({ type: parsedType, line }, extra, "index" in item),
     });
   }
   return interpretEvents(events);
@@ -149,7 +173,7 @@ function describeResults(list: readonly unknown[]): readonly string[] {
 
 function parseOperation(data: unknown): Operation | string {
   if (!isObject(data)) return "every operation must be a map.";
-  const { process, object, kind, input, output, invoked, returned, status, version, final } = data;
+  const { process, [keyFieldOf(data)]: object, kind, input, output, invoked, returned, status, version, final } = data;
   if (!isName(process)) return "its process is neither a text nor a number.";
   if (object !== undefined && !isName(object)) return "its object is neither a text nor a number.";
   const parsedKind = parseKind(kind);
@@ -172,7 +196,7 @@ function parseOperation(data: unknown): Operation | string {
     ...(hasOutput && { output: output as JsonValue }),
     invoked,
     ...response,
-    status: status ?? (typeof returned === "number" ? "ok" : "info"),
+    status: status ?? (typeof returned === "number" && errorFieldOf(data) === undefined ? "ok" : "info"),
     ...(typeof version === "number" ? { version } : {}),
     ...(final === true ? { final } : {}),
   };

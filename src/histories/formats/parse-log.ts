@@ -1,7 +1,7 @@
 // Parses Jepsen and Maelstrom logs, with lines such as `INFO jepsen.util - 0 :invoke :write 3` (jepsen.print in newer
 // versions), or without the prefix, as in history.txt. Other lines are skipped.
 import { parseFirstEdnValue, ednToValue } from "./edn";
-import { type ParseResult, type RecordedEvent, errorAtLine } from "./events";
+import { type ParseResult, type RecordedEvent, errorAtLine, withOmission } from "./events";
 import type { JsonValue } from "../history";
 import { interpretEvents } from "./interpret";
 import { parseEventType } from "./parse-edn";
@@ -10,6 +10,7 @@ const prefixedLine = /jepsen\.(?:util|print)(?:\s*[-:])?\s+(:?[\w-]+)\s+:([\w-]+
 /** An operation line without the logger's prefix. It may start with a line number, as in pasted text. */
 const bareLine = /^(?:\s*\d+[\t:.|]?\s+(?=:?[\w-]+\s+:))?(:?[\w-]+)\s+:(invoke|ok|fail|info)\s+:(\S+)\s*([^]*)$/;
 const timestamp = /(\d{4})-(\d\d)-(\d\d)[ T](\d\d):(\d\d):(\d\d)[,.](\d{3})/;
+const gap = /^\s*[[(]?(?:\.{3,}|…)[\])]?$/;
 const lineMax = 1_000_000;
 
 /** Whether the text contains an operation line. */
@@ -20,6 +21,8 @@ export const isJepsenLog = (text: string): boolean =>
 export function parseJepsenLog(text: string): ParseResult {
   const events: RecordedEvent[] = [];
   let line = 0;
+  let omission: string | undefined;
+  let gapLine: number | undefined;
   for (let from = 0; from <= text.length;) {
     const next = text.indexOf("\n", from);
     const to = next < 0 ? text.length : next;
@@ -27,12 +30,17 @@ export function parseJepsenLog(text: string): ParseResult {
     const match = prefixedLine.exec(content) ?? bareLine.exec(content);
     from = to + 1;
     line++;
-    if (match === null) continue;
+    if (match === null) {
+      if (events.length > 0 && gap.test(content)) gapLine ??= line;
+      continue;
+    }
+    if (gapLine !== undefined)
+      omission ??= `Line ${gapLine}: operations were left out here, and could change the verdict. Use the whole log.`;
     const event = parseEvent(match, line, parseTimestamp(content.slice(0, match.index)));
     if (typeof event === "string") return errorAtLine(line, event);
     events.push(event);
   }
-  return interpretEvents(events);
+  return withOmission(interpretEvents(events), omission);
 }
 
 /** Parses a timestamp into milliseconds, treating every month as 31 days, which is enough for ordering. */

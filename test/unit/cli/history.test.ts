@@ -431,3 +431,80 @@ describe("history verdicts", () => {
     expect([verdict(log("1761225071494032716")).code, verdict(log("1761225071494032717")).code]).toEqual([0, 1]);
   });
 });
+
+describe("history with parts that could be overlooked", () => {
+  const write = { process: "A", kind: "write", input: 1, invoked: 0, returned: 2 };
+  const overwrite = { ...write, input: 2, invoked: 3, returned: 4 };
+  const read = { process: "B", kind: "read", output: 1, invoked: 5, returned: 6 };
+  const own = (field: string): string =>
+    JSON.stringify([write, overwrite, read].map((each, at) => ({ ...each, [field]: at === 1 ? "y" : "x" })));
+  const calls = (field: string): string =>
+    JSON.stringify(
+      [write, overwrite, read].map(({ kind, invoked, returned }, at) => ({
+        Call: invoked,
+        Return: returned,
+        Input: { Op: kind, [field]: at === 1 ? "y" : "x", Value: at + 1 },
+        Output: { Value: 1 },
+      })),
+    );
+  const events = (field: string) =>
+    (["write", "write", "read"] as const).flatMap((f, at) =>
+      ["invoke", "ok"].map((type) => ({ process: 0, type, f, [field]: at === 1 ? 8 : 7, value: at === 1 ? 2 : 1 })),
+    );
+  const edn = (field: string): string =>
+    events(field)
+      .map((each) => `{:process 0 :type :${each.type} :f :${each.f} :${field} ${each[field]} :value ${each.value}}`)
+      .join("\n");
+  const formats = { own, calls, edn, events: (field: string) => JSON.stringify(events(field)) };
+  const check = (text: string, values = {}) => said([written("overlooked.txt", text)], values);
+
+  it.each(Object.entries(formats))("understands a key, doubts an unknown field and skips a label (%s)", (_, format) => {
+    expect(["key", "object", "node"].map((field) => check(format(field)).code)).toEqual([0, 0, 1]);
+    expect(check(format("shard"))).toMatchObject({ code: 2, out: expect.stringMatching(/^undecided[^]*“shard”/) });
+    expect(check(format("shard")).out + check(format("shard"), { model: "all" }).out).not.toMatch(/violated|holds/);
+  });
+
+  it("takes an operation with an error for indeterminate, unless it claims to have succeeded", () => {
+    const timedOut = { ...read, output: null, error: "timeout" };
+    expect(check(JSON.stringify([write, timedOut]))).toMatchObject({
+      code: 0,
+      out: expect.stringContaining("1 of unknown outcome"),
+    });
+    expect(check(JSON.stringify([write, { ...timedOut, error: null }])).code).toBe(1);
+    const contradictory = check(JSON.stringify([write, { ...timedOut, status: "ok" }]));
+    expect(contradictory).toMatchObject({ code: 2, out: expect.stringContaining("“error”") });
+  });
+
+  it.each([
+    [
+      "a report",
+      "T1 = {:type :ok, :f :txn, :value [[:append 1 7] [:append 2 3]], :process 0}\n" +
+        "T2 = {:type :ok, :f :txn, :value [[:r 1 [1 2 ...]] [:r 2 [3]]], :process 1}",
+      /Line 2: a value was shortened/,
+    ],
+    ["a set", "0 :invoke :add 1\n0 :ok :add 1\n0 :invoke :read nil\n0 :ok :read #{…}", /Line 3: a value was shortened/],
+    [
+      "a text",
+      JSON.stringify([
+        { ...write, input: "abcdef" },
+        { ...read, output: "abc..." },
+      ]),
+      /shortened/,
+    ],
+    ["a log", "0 :invoke :write 1\n0 :ok :write 1\n...\n0 :invoke :read nil\n0 :ok :read 2", /Line 3: operations were/],
+    ["an unknown setting", JSON.stringify({ startsAt: 1, operations: [write, read] }), /“startsAt”/],
+  ])("is undecided about %s that was not read whole", (_, text, cause) => {
+    expect(check(text)).toMatchObject({ code: 2, out: expect.stringMatching(cause) });
+  });
+
+  it("accepts an ellipsis that a client wrote", () => {
+    expect(
+      check(
+        JSON.stringify([
+          { ...write, input: "wait..." },
+          { ...read, output: "wait..." },
+        ]),
+      ).code,
+    ).toBe(0);
+  });
+});

@@ -126,14 +126,15 @@ function* checkModel(
 
 /** Checks each key separately: a history is linearizable if and only if it is linearizable for every object. */
 export function* checkEachKey(
-  history: History,
+  parsed: ParsedHistory,
   keys: readonly string[],
   specification: Specification,
 ): Generator<CheckProgress, ReadonlyMap<string, Verdict["type"]>, void> {
   const found = new Map<string, Verdict["type"]>();
   let searched = 0;
   for (const key of keys) {
-    const verdict = yield* checkModel(projectOntoObject(history, key), "linearizable", specification, false);
+    const { history } = projectOntoObject(parsed.history, key);
+    const verdict = yield* checkModel({ ...parsed, history }, "linearizable", specification, false);
     found.set(key, verdict.type);
     yield { statesChecked: ++searched };
   }

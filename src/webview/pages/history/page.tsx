@@ -111,7 +111,7 @@ function CheckedHistory({
   const beginKeys = useMemo(
     () =>
       verdict && request.model === "linearizable" && keys.length > 0
-        ? () => checkEachKey(history, keys, request.specification)
+        ? () => checkEachKey(parsed, keys, request.specification)
         : undefined,
     [history, request.model, request.specification, verdict !== undefined],
   );

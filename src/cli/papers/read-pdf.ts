@@ -5,10 +5,17 @@ import { join } from "node:path";
 import { Worker } from "node:worker_threads";
 import { errorMessage } from "../../base/errors";
 import type { PaperContent } from "../../reading/guide-check/source-paper";
+import { isPdf, maxPaperBytes } from "../../wire/paper-file";
 
 export async function readPdf(path: string): Promise<PaperContent> {
-  if (!statSync(path, { throwIfNoEntry: false })?.isFile()) throw new Error(`There is no file ${path}.`);
-  const workerData = new Uint8Array(readFileSync(path));
+  const stats = statSync(path, { throwIfNoEntry: false });
+  if (!stats?.isFile()) throw new Error(`There is no file ${path}.`);
+  // pdf.js would search the whole file for objects, which can take minutes and gigabytes.
+  if (stats.size > maxPaperBytes)
+    throw new Error(`${path}: This file is too large to open (more than ${maxPaperBytes / 1e6} MB).`);
+  const bytes = readFileSync(path);
+  if (!isPdf(bytes)) throw new Error(`${path}: This file is not a PDF.`);
+  const workerData = new Uint8Array(bytes);
   const thread = new Worker(join(__dirname, "webview/pdf-thread.js"), { workerData, stdout: true, stderr: true });
   try {
     return ((await once(thread, "message")) as [PaperContent])[0];

@@ -1,8 +1,17 @@
 // Shares a paper in the terminal, drafts a guide through a running MCP server, and withdraws the paper.
 import { spawnSync } from "node:child_process";
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, realpathSync, rmSync, writeFileSync } from "node:fs";
+import {
+  existsSync,
+  mkdirSync,
+  mkdtempSync,
+  readFileSync,
+  realpathSync,
+  rmSync,
+  writeFileSync,
+  truncateSync,
+} from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { dirname, join, resolve } from "node:path";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { PDFDocument, PDFString } from "pdf-lib";
@@ -253,6 +262,15 @@ it.each([
   ["page.pdf", "<html>", /is not a PDF/],
 ])("sharing %s fails with the reason", (name, content, reason) => {
   expect(idsrg("share", write(name, content))).toMatchObject({ status: 2, stderr: expect.stringMatching(reason) });
+});
+
+it.each([
+  [250e6, /too large to open/],
+  [50e6, /This file is not a PDF/],
+])("a file of %i bytes that is not a PDF is refused without being parsed", (size, reason) => {
+  const name = write("video.pdf", "");
+  truncateSync(resolve(cwd, name), size);
+  expect(idsrg("ideas", name)).toMatchObject({ status: 2, stderr: expect.stringMatching(reason) });
 });
 
 it("the website labels the draft", () => {

@@ -89,6 +89,7 @@ function editFor(
     { kind: "set", field: "zone", text: oneOf(["America/New_York", "Asia/Kolkata"]) },
     { kind: "time", time: oneOf(["", "09:15"]) },
     { kind: "schedule", start: day, rhythm: oneOf(rhythms) },
+    { kind: "weekday", weekday: value % 7, today },
     { kind: "add", papers: [{ name: "", paper }] },
     { kind: "dayOff", day: plan.daysOff[0] ?? day, isOff: plan.daysOff.length === 0 },
     status === "planned" ? { kind: "replace", key, by: { name: "", paper } } : { kind: "skip", key },

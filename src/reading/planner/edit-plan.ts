@@ -1,5 +1,6 @@
 // The planner's edits. A date belongs to its row: only skipping a week, swapping two meetings or choosing another day
 // for the whole season moves other rows.
+import { addDays } from "../dates/instant";
 import { namesWithoutAdvice } from "../papers/reading-advice";
 import { resolvePaper } from "../papers/resolve-paper";
 import { type Audience, openSlotTitle, type PrivateMaterial } from "../model/session";
@@ -17,8 +18,9 @@ import {
   type PlannedPaper,
   type seasonTexts,
   type Slot,
+  usualDayOf,
 } from "./plan";
-import { dayAfter, inSameWeek, type Rhythm, weekdayOf } from "./rhythm";
+import { dayAfter, inSameWeek, onWeekday, type Rhythm, weekdayOf } from "./rhythm";
 
 export interface AddedPaper {
   readonly paper: PlannedPaper;
@@ -48,6 +50,8 @@ export type PlanEdit =
   | { readonly kind: "set"; readonly field: (typeof seasonTexts)[number] | "zone"; readonly text: string }
   | { readonly kind: "time"; readonly time: string }
   | { readonly kind: "schedule"; readonly start: string; readonly rhythm: Rhythm }
+  /** `weekday` is 0 for Monday. No meeting moves to a day before `today`. */
+  | { readonly kind: "weekday"; readonly weekday: number; readonly today: string }
   | { readonly kind: "add"; readonly papers: readonly AddedPaper[] }
   /** Adds a meeting on its own date, or without one. */
   | { readonly kind: "insert"; readonly meeting: NewMeeting }
@@ -66,6 +70,8 @@ export function editPlan(plan: Plan, edit: PlanEdit): Plan {
     }
     case "schedule":
       return reschedule(plan, edit.start, edit.rhythm);
+    case "weekday":
+      return withWeekday(plan, edit.weekday, edit.today);
     case "add":
       return deal(plan, [...planned, ...withKeys(plan, edit.papers.map(meetingOn))], planned);
     case "insert": {
@@ -216,13 +222,53 @@ function withPresenters(plan: Plan, first: PlannedMeeting, names: readonly strin
   };
 }
 
-/** Gives all planned meetings new days. A week off stays off when the weekday changes. */
+/**
+ * Moves each planned meeting within its week, so that the season keeps its gaps. A meeting stays if its new day has
+ * passed, is a day off or is taken, and so does an extra meeting in a week that has one on the usual day.
+ */
+function withWeekday(plan: Plan, weekday: number, today: string): Plan {
+  const planned = plannedMeetings(plan);
+  const days = new Set(planned.flatMap(({ day }) => day || []));
+  const target = (day: string): string => onWeekday(day, weekday, plan.rhythm);
+  if (days.size < 2) {
+    const [day = plan.start] = days;
+    const hasPassed = target(day) < today && day >= today;
+    const next = plan.rhythm.startsWith("month") ? dayAfter(target(day), plan.rhythm) : addDays(target(day), 7);
+    return reschedule(plan, hasPassed ? next : target(day), plan.rhythm);
+  }
+  const usual = weekdayOf(usualDayOf(plan));
+  const taken = new Set([...days, ...plan.daysOff]);
+  const moves = new Map<string, string>();
+  for (const day of [...days].toSorted((a, b) => Number(weekdayOf(b) === usual) - Number(weekdayOf(a) === usual))) {
+    if (taken.has(target(day)) || (target(day) < today && day >= today)) continue;
+    moves.set(day, target(day));
+    taken.add(target(day));
+  }
+  const slots = planned.map(({ day, time }) => ({ day: moves.get(day) ?? day, time }));
+  const daysOff = plan.daysOff.map((day) => (day < today || taken.has(target(day)) ? day : target(day)));
+  return deal({ ...plan, start: target(plan.start), daysOff: [...new Set(daysOff)].toSorted() }, planned, slots);
+}
+
+/** Returns the days between the planned meetings on which the plan's rhythm would have had another. */
+function gapsOf(plan: Plan): readonly string[] {
+  const days = plannedMeetings(plan).flatMap(({ day }) => day || []);
+  return days.flatMap((from, at) => {
+    const until = inSameWeek(days[at + 1] ?? from, 0);
+    const gap: string[] = [];
+    for (let day = dayAfter(from, plan.rhythm); day < until; day = dayAfter(day, plan.rhythm)) gap.push(day);
+    return gap;
+  });
+}
+
+/** Gives all planned meetings new days. A week off stays off and, unless the rhythm changes, so does a gap. */
 function reschedule(plan: Plan, start: string, rhythm: Rhythm): Plan {
   const planned = plannedMeetings(plan);
   const next = nextDayOf(plan);
   const moved = plan.daysOff.map((day) => (day < next ? day : inSameWeek(day, weekdayOf(start))));
   const changed = { ...plan, start, rhythm, daysOff: [...new Set(moved)].filter((day) => day !== start).toSorted() };
-  const slots = extend(changed, [{ day: start, time: plan.time }], planned.length);
+  const gaps = rhythm === plan.rhythm ? gapsOf(plan).map((day) => onWeekday(day, weekdayOf(start), rhythm)) : [];
+  const avoiding = { ...changed, daysOff: [...changed.daysOff, ...gaps] };
+  const slots = extend(avoiding, [{ day: start, time: plan.time }], planned.length);
   const timed = slots.map(({ day, time }, index) => ({ day, time: planned[index]?.time || time }));
   return deal(changed, planned, timed);
 }

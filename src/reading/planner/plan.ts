@@ -1,12 +1,13 @@
 // A season as the planner shows and edits it. Days are ISO dates and times are "18:00", both in the plan's time zone.
 // An unknown day or time, like any other unset text, is empty.
+import { addToGroup } from "../../base/maps";
 import { isPostUrl } from "../articles/post-url";
 import { resolvePaper } from "../papers/resolve-paper";
 import { addDays } from "../dates/instant";
 import { type Audience, openSlotTitle, type PrivateMaterial, type ReadingKind } from "../model/session";
 import { slugify } from "../slug";
 import { splitWords } from "../words";
-import type { Rhythm } from "./rhythm";
+import { type Rhythm, weekdayOf } from "./rhythm";
 
 export interface PlannedPaper {
   /** The reading's id, once it is in a file. */
@@ -120,6 +121,14 @@ export const meetingsAt = (plan: Plan, { day, time }: Slot): readonly PlannedMee
 
 /** Returns the day of the next meeting, which is empty if the planned meetings have no dates yet. */
 export const nextDayOf = (plan: Plan): string => plannedMeetings(plan)[0]?.day ?? plan.start;
+
+/** Returns the day of the next meeting on the weekday that most planned meetings have. In a tie, the later one wins. */
+export function usualDayOf(plan: Plan): string {
+  const days = plannedMeetings(plan).flatMap(({ day }) => day || []);
+  const byWeekday = new Map<number, string[]>();
+  for (const day of days) addToGroup(byWeekday, weekdayOf(day), day);
+  return [...byWeekday.values()].toSorted((a, b) => a.length - b.length).at(-1)?.[0] ?? nextDayOf(plan);
+}
 
 export function inDateOrder<T extends Slot>(slots: readonly T[]): readonly T[] {
   const keyOf = ({ day, time }: Slot): string => (day === "" ? "~" : `${day} ${time}`);

@@ -19,6 +19,14 @@ const isMonthEnd = (day: string): boolean => monthOf(addDays(day, 7)) !== monthO
 /** Returns the last occurrence of the day's weekday in its month. */
 export const monthEndOf = (day: string): string => (isMonthEnd(day) ? day : monthEndOf(addDays(day, 7)));
 
+/** Moves a day to another weekday of its week or, for a monthly group, to the same occurrence in its month. */
+export function onWeekday(day: string, weekday: number, rhythm: Rhythm): string {
+  if (rhythm !== "monthly" && rhythm !== "month-end") return inSameWeek(day, weekday);
+  const firstDay = `${monthOf(day)}-01`;
+  const first = addDays(firstDay, (weekday - weekdayOf(firstDay) + 7) % 7);
+  return rhythm === "monthly" ? addDays(first, 7 * weekOfMonth(day)) : monthEndOf(first);
+}
+
 export function dayAfter(day: string, rhythm: Rhythm): string {
   switch (rhythm) {
     case "weekly":

@@ -2,9 +2,8 @@
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { cityOf } from "../../../reading/dates/zones";
-import { nextDayOf } from "../../../reading/planner/plan";
-import { inSameWeek, monthEndOf, type Rhythm, rhythms, weekdayOf, weekOfMonth } from "../../../reading/planner/rhythm";
-import { addDays } from "../../../reading/dates/instant";
+import { nextDayOf, usualDayOf } from "../../../reading/planner/plan";
+import { monthEndOf, type Rhythm, rhythms, weekdayOf, weekOfMonth } from "../../../reading/planner/rhythm";
 import { Select, type SelectProps } from "../../ui/select";
 import type { PlannerProps } from "./actions";
 import { ClockField } from "./fields";
@@ -34,10 +33,7 @@ export function WhenFields({ state: { plan, stored, today }, actions: { edit } }
   const day = next || plan.start;
   const schedule = (start: string, rhythm: Rhythm): void =>
     edit({ kind: "schedule", start: rhythm === "month-end" ? monthEndOf(start) : start, rhythm });
-  const chooseDay = (weekday: string): void => {
-    const start = inSameWeek(day, weekdays.indexOf(weekday));
-    schedule(start < today && day >= today ? addDays(start, 7) : start, plan.rhythm);
-  };
+  const chooseDay = (name: string): void => edit({ kind: "weekday", weekday: weekdays.indexOf(name), today });
   const days = weekdays.map((title) => ({ id: title, title }));
   const zones = useMemo(() => zoneOptions([stored.plan.zone, plan.zone]), [stored.plan.zone, plan.zone]);
   return (
@@ -45,7 +41,7 @@ export function WhenFields({ state: { plan, stored, today }, actions: { edit } }
       <label class="field">
         <span>Day</span>
         <Select
-          value={next && weekdays[weekdayOf(day)]}
+          value={next && weekdays[weekdayOf(usualDayOf(plan))]}
           options={next === "" ? [{ id: "", title: "Not chosen yet" }, ...days] : days}
           choose={chooseDay}
         />

@@ -137,6 +137,22 @@ describe("an existing season", () => {
     expect(scheduleOf(edited(winter, edits))).toBe(`GFS 01-12, ${expected}`);
   });
 
+  const december = ["2027-12-07", "2027-12-14", "2028-01-04", "2028-01-11"];
+  const seasonOn = (days: readonly string[]): Folder =>
+    folderOf(Object.fromEntries(days.map((day, at) => ["ABCD"[at], day])));
+  const on = (weekday: number): PlanEdit => ({ kind: "weekday", weekday, today });
+
+  it.each<[string, readonly string[], PlanEdit[], string]>([
+    ["a holiday gap", december, [on(3)], "A 12-09, B 12-16, C 01-06, D 01-13"],
+    ["a cancelled week", december, [{ kind: "remove", key: "B.md" }, on(0)], "A 12-06, B 12-14 off, C 01-03, D 01-10"],
+    ["a gap after a new first day", december, [from("2027-12-02")], "A 12-02, B 12-09, C 12-16, D 01-06"],
+    ["a meeting that cannot move into the past", ["2027-01-15", "2027-01-22"], [on(1)], "A 01-15, B 01-19"],
+    ["two meetings in a week", ["2027-02-02", "2027-02-04", "2027-02-09"], [on(2)], "A 02-03, B 02-04, C 02-10"],
+    ["each month's first week", ["2027-08-04", "2027-09-01", "2027-10-06"], [on(0)], "A 08-02, B 09-06, C 10-04"],
+  ])("keeps %s when the day changes", (_, days, edits, expected) => {
+    expect(scheduleOf(edited(seasonOn(days), edits))).toBe(expected);
+  });
+
   it("records a week off, says so, and takes it back", () => {
     const skipped = edited(winter, [skip]);
     expect(parseFolder(skipped).season.daysOff).toEqual(["2027-01-26"]);

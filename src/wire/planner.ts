@@ -121,7 +121,8 @@ const pdfTarget = z.union([z.object({ key: text, index: z.optional(z.int()) }), 
 export type PdfTarget = z.infer<typeof pdfTarget>;
 
 export const plannerHostContract = {
-  ready: { params: emptySchema, result: plannerSetup },
+  /** `zone` is the page's own, because the host may be a server elsewhere. */
+  ready: { params: z.object({ zone: z.optional(text) }), result: plannerSetup },
   /** Without a draft, forgets the stored one. */
   keepDraft: { params: z.object({ draft: z.optional(planDraftSchema) }) },
   /** Refuses if the files no longer match the draft's base. The user may cancel when asked about a conflict. */

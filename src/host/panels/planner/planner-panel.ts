@@ -9,6 +9,7 @@ import { meetingToAnnounce } from "../../../reading/meeting/next-meeting";
 import { emptyPlan } from "../../../reading/planner/plan";
 import { libraryPapers } from "../../../reading/planner/read-plan";
 import { topicsOf } from "../../library/topics";
+import { isTimeZone } from "../../../reading/dates/instant";
 import { findProblem } from "../../../reading/planner/review-plan";
 import { publicSeason } from "../../../reading/publishing/privacy";
 import { publicPlan } from "../../../reading/planner/public-plan";
@@ -94,6 +95,8 @@ class PlannerPanel {
   readonly #services: Dependencies;
   readonly #season: string | undefined;
   readonly #draft: PlanDraftFile;
+  /** The time zone of the organiser's browser. */
+  #zone: string | undefined;
   readonly #page: PageConnection<typeof plannerHostContract, typeof plannerPageContract>;
 
   constructor(
@@ -132,7 +135,10 @@ class PlannerPanel {
   #handlers(): RpcHandlers<typeof plannerHostContract> {
     const { library, memory, sessions } = this.#services;
     return {
-      ready: () => this.#setup(),
+      ready: ({ zone }) => {
+        this.#zone = zone !== undefined && isTimeZone(zone) ? zone : undefined;
+        return this.#setup();
+      },
       keepDraft: ({ draft }) => this.#draft.write(draft),
       save: async (draft) => {
         const problem = findProblem(draft.plan, this.#season === undefined);
@@ -246,7 +252,7 @@ class PlannerPanel {
   /** A group's next season starts with its name, place and time filled in. */
   async #blankSeason(): Promise<StoredSeason> {
     const { today, place } = hereAndNow();
-    const blank = emptyPlan(today, place);
+    const blank = emptyPlan(today, this.#zone ?? place);
     const previous = (await this.#ownSeasons()).findLast(({ season }) => season.group !== "");
     const { group, where, ask, site, zone, time, rhythm, audience } = previous
       ? (await readStoredSeason(previous)).plan

@@ -63,7 +63,7 @@ export function createActions(
   const edit = (planEdit: PlanEdit): void => change({ kind: "edited", edit: planEdit });
   const imports = createImportActions({ call, withPlan, change, fail });
   const load = async (): Promise<void> => {
-    const setup = await call("ready", {});
+    const setup = await call("ready", { zone: new Intl.DateTimeFormat().resolvedOptions().timeZone });
     saveState({ season: setup.season });
     change({ kind: "loaded", setup: { ...setup, draft: drafts.recover(setup) } });
     imports.mergeAgain();

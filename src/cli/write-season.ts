@@ -3,6 +3,7 @@ import { existsSync, readdirSync, statSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import { formatCount } from "../base/text";
 import { noCorrections } from "../importer/corrections";
+import { describeMisreading } from "../importer/marked-source/misreading";
 import { matchesSeason } from "../importer/merge/match-sessions";
 import { sheetOf } from "../importer/merge/table-columns";
 import { describeOpenOrder, type GroupPage } from "../importer/page";
@@ -70,6 +71,8 @@ export async function writeSeason(
   const pinned = readPinned(source, { ...now, year: earlier?.year, corrections });
   const { page } = pinned;
   if (page.sessions.length === 0) return { page, report: "" };
+  const misreading = describeMisreading(page);
+  if (misreading) throw new UsageError(`Nothing was written. ${misreading}`);
   const openOrder = describeOpenOrder(page);
   if (openOrder)
     throw new UsageError(`${openOrder} Nothing was written. Add --dates day-first or --dates month-first.`);

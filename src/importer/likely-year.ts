@@ -27,6 +27,9 @@ const yearsInName = (name: string, acceptsBare: boolean): readonly number[] => [
   ...((acceptsBare && name.match(/(?<![a-z\d])20\d\d(?![a-z\d])/gi)) || []).map(Number),
 ];
 
+/** A season is current if it starts within `ahead` days, and did not end more than `past` days ago. */
+const currentDays = { ahead: 120, past: 30 };
+
 interface YearClues {
   /** The file's name. */
   readonly name: string;
@@ -63,16 +66,21 @@ export function guessYear({ name, cited, texts, lines, dayFirst }: YearClues, to
   const [usual] = habits.size === 1 ? habits : [];
   const links = lines.flatMap(findLinks).filter((link) => !cited.includes(link.target) && !looksLikePaper(link));
   const linked = links.flatMap((link) => yearsInName(link.target, isCourseMaterialLink(link)));
+  // A talk's own page may be named after its date.
+  const linkedDays = new Set(lines.flatMap(findLinks).flatMap(({ target }) => target.match(/\d{4}-\d\d-\d\d/g) ?? []));
   const named = [...termYears(prose), ...yearsInName(`/${name}`, true), ...new Set(linked)];
   const near = Array.from({ length: 12 }, (_, age) => now + 1 - age);
   const years = [...new Set([...near, ...named])].map((year) => {
     const days = dates
       .map(({ month, day: date, weekday, offset }) => ({ on: isoDate(year + offset, month, date), weekday }))
       .filter(({ on }) => parseDay(on) !== undefined);
-    const fits = days.filter(({ on, weekday }) => weekdayOf(on) === weekday).length;
-    // Few groups meet on Saturdays and Sundays without saying so.
-    const weekends = days.filter(({ on, weekday }) => weekday === undefined && weekdayOf(on) % 6 === 0).length;
-    const distance = Math.min(...days.map(({ on }) => Math.abs((parseDay(on) ?? 0) - (parseDay(today) ?? 0))));
+    const fits = days.filter(({ on, weekday }) => weekdayOf(on) === weekday || linkedDays.has(on)).length;
+    const ahead = days.map(({ on }) => ((parseDay(on) ?? 0) - (parseDay(today) ?? 0)) / 86_400_000);
+    const distance = Math.min(...ahead.map(Math.abs));
+    const isCurrent = Math.min(...ahead) <= currentDays.ahead && Math.max(...ahead) >= -currentDays.past;
+    const onWeekends = days.filter(({ on, weekday }) => weekday === undefined && weekdayOf(on) % 6 === 0).length;
+    // Few groups meet on Saturdays and Sundays without saying so, but a current season may belong to one that does.
+    const weekends = isCurrent && onWeekends > days.length * 0.75 ? 0 : onWeekends;
     const isUsual = days.filter(({ on }) => weekdayOf(on) === usual).length * 2 > days.length;
     return {
       year,

@@ -38,7 +38,8 @@ export function readChapters(page: PageDraft): Book | undefined {
   const stated = findBook(page);
   const isMost = ({ length }: readonly unknown[]): boolean => length * 2 >= sessions.length;
   for (const session of sessions) retitle(session, withEnglishChapters);
-  const speaksOfBook = stated !== undefined || page.lines.some((line) => /\b(?:(?:text)?book|chapter)s?\b/i.test(line));
+  const speaksOfBook =
+    stated !== undefined || page.lines.some((line) => /(?<![\w-])(?:(?:text|e-)?book|chapter)s?\b/i.test(line));
   const isBookClub = page.lines.some((line) => /\bbook[ -]?club\b/i.test(line));
   const hasPapers = sessions.flatMap(assigned).some(isPaper);
   if ((stated ?? isBookClub) && !hasPapers) sessions.forEach(restoreNumber);

@@ -43,6 +43,8 @@ const citationInLabel = /\[["“]([^"“”[\]]+)["”]\s*\(([^()]*?)\s*((?:19|2
 
 /** An emphasised category before a link, as in "*WIP:* [Mirrors](https://…)". */
 const leadingTag = /^[*_]+\p{Lu}{1,4}:[*_]+ \[/u;
+/** What remains between two links. */
+const joiningWord = /^\W*(?:and|or|with|plus|und|et)\W*$/i;
 /** Advice to the reader, which may stand where a venue would. */
 const advice = /^\(?(?:skip|skim|read|only|focus)\b/i;
 
@@ -140,7 +142,7 @@ export function buildCitation(title: string, { authors = [], year, venue }: Deta
     title,
     authors,
     year,
-    venue: /[\p{L}\p{N}]/u.test(venue ?? "") && !advice.test(venue ?? "") ? venue : undefined,
+    venue: /[\p{L}\p{N}]/u.test(venue?.replace(joiningWord, "") ?? "") && !advice.test(venue ?? "") ? venue : undefined,
     link,
     kind,
   };

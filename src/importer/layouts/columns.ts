@@ -29,6 +29,8 @@ export interface SourceTable {
   readonly isPlain?: boolean;
   /** The cells are separated by tabs, as they are on the clipboard. */
   readonly isCopied?: boolean;
+  /** The rows are the entries of a data file, whose keys come in any order. */
+  readonly isData?: boolean;
 }
 
 const nameLengthMax = 24;
@@ -48,8 +50,14 @@ const isSubject = (text: string): boolean =>
 const isLinkedProfile = (text: string): boolean =>
   findLinks(text).some(({ label, target }) => label !== "" && profileTarget.test(target));
 
+export const isReadingList = (name: string): boolean => /readings?|papers/i.test(name);
+
+/** Whether a column describes a paper. A plain "link" may lead to the meeting's own page. */
+export const isPaperDetail = (column: ColumnKind | undefined, name: string): boolean =>
+  column === "authors" || column === "venue" || (column === "link" && /paper|pdf|doi/i.test(name));
+
 export function inferColumns(
-  { names, rows, isCopied }: SourceTable,
+  { names, rows, isCopied, isData }: SourceTable,
   { columns: chosen }: Corrections,
 ): readonly ColumnKind[] {
   // "date1" and "date2" are both dates.
@@ -90,9 +98,12 @@ export function inferColumns(
     if (columns[at] === "other" && mayBeRead && mostly(at, isAssignment) && !columns.some(holdsReadings))
       columns[at] = "paper";
     if (columns[at] === "other" && mostly(at, isLinkedProfile) && !has("presenter")) columns[at] = "presenter";
-    const isList = (other: string, index: number): boolean =>
-      index !== at && /readings?|papers/i.test(other) && columns[index] === "paper";
-    if (/^(?:lecture )?title$/i.test(normaliseColumnName(name)) && names.some(isList)) columns[at] = "topic";
+    // Beside a list of readings, a title is the meeting's, unless authors, a venue or a paper's link belong to it.
+    const list = names.findIndex((other, index) => index !== at && isReadingList(other) && columns[index] === "paper");
+    const describesTitle = (other: string, index: number): boolean =>
+      isPaperDetail(columns[index], other) && (isData === true || (index > at && (list < at || index < list)));
+    if (/^(?:lecture )?title$/i.test(normaliseColumnName(name)) && list >= 0 && !names.some(describesTitle))
+      columns[at] = "topic";
   });
   // Beside a column of titles, one called "Paper" may hold only the files.
   const files = columns.findIndex((column, at) => column === "paper" && mostly(at, isPdfPath));

@@ -15,6 +15,7 @@ import { readNestedDates } from "./nested-dates";
 import { type ScheduleCell, readCells } from "./row-cells";
 import { inferAndRecordColumns, pipeTableAt, readTable } from "./rows";
 import { SessionBodyReader } from "./session-body";
+import { findStackedTalks, readStackedTalk } from "./stacked-talks";
 import { hasDatedParagraphs, splitSpeakerOnPaper } from "./talk-line";
 import { startsWithChapter } from "../books/chapter-text";
 
@@ -32,10 +33,16 @@ export function readMarkdownPage(page: PageDraft, from: number, layout: PageLayo
     if (page.roleOf(at) === "session") heads.set(at, toSessionHeading(line));
   const paragraphs = page.isPlainList || hasDatedParagraphs(page.lines.slice(from));
   const undated = new Map<number, ListItem>();
+  const stacked = findStackedTalks(page, from);
   let fence = "";
   for (let at = from; at < page.lines.length;) {
     if (page.roleOf(at) === "reading" && addToSessionAbove(page, at)) {
       at++;
+      continue;
+    }
+    const talk = fence === "" && (layout.heads.size === 0 || heads.has(at)) ? stacked.get(at) : undefined;
+    if (talk) {
+      at = readStackedTalk(page, at, talk);
       continue;
     }
     const isMarked = page.roleOf(at) === "reading" && !bulletPattern.test(page.line(at));

@@ -5,7 +5,7 @@ import { buildCitation, lastYearInText, parseCitation, roundTripSafeCitation } f
 import { type ClassifiedText, classifyText } from "../citations/entries";
 import type { SessionDraft } from "../draft";
 import type { PageReading } from "../page";
-import { type ColumnKind, isTypeColumn, normaliseColumnName } from "../text/column-names";
+import { type ColumnKind, isTitleColumn, isTypeColumn, normaliseColumnName } from "../text/column-names";
 import { fieldForLabel, isOptionalReadingLabel, parseKnownLabel } from "../text/labels";
 import {
   callTarget,
@@ -17,7 +17,7 @@ import {
   looksLikePaper,
 } from "../text/links";
 import { cleanTitle, isPlaceholder, splitCellLines, stripMarkup, withoutBullet } from "../text/plain";
-import { numberCellPattern } from "./columns";
+import { isPaperDetail, isReadingList, numberCellPattern } from "./columns";
 import { splitTrailingPresenter } from "./presenters";
 import { isSpeakerList } from "./talk-line";
 import { startsWithChapter } from "../books/chapter-text";
@@ -31,6 +31,8 @@ export interface ScheduleCell {
   readonly written?: string;
   /** A spreadsheet cell is plain text, not Markdown. */
   readonly isPlain?: boolean;
+  /** The cell lists readings besides the row's main paper. */
+  readonly isFurther?: boolean;
 }
 
 export const hasCellContent = ({ text }: Pick<ScheduleCell, "text">): boolean =>
@@ -44,7 +46,7 @@ const meetingKind = /^[\s*]*(?:discussion|lecture|talk|paper|reading)\**\s*[:：
 const leadingNumber = /^(\d{1,2})\s*(?:<br\s*\/?>|\n)(?=.*\d)/;
 
 export function readCells(session: SessionDraft, row: readonly ScheduleCell[]): void {
-  const cells = withPresenter(withLabelledPapers(row)).filter(
+  const cells = withPresenter(withLabelledPapers(withMainPaperFirst(row))).filter(
     (cell) => hasCellContent(cell) && (cell.column === "other" || !isPlaceholder(cell.text)),
   );
   const texts = (of: ColumnKind): readonly string[] =>
@@ -100,6 +102,18 @@ function readPresenters(session: SessionDraft, { text }: ScheduleCell): void {
     if (!vacancyPattern.test(stripMarkup(name))) session.set("presenter", stripMarkup(withoutBullet(name)));
   for (const { label, target } of material)
     session.keep(formatMarkdownLink({ label: label.replace(/[[\]]/g, ""), target }));
+}
+
+/** Beside a list of readings, a title with a paper's details is the main reading, and any other is the topic. */
+function withMainPaperFirst(cells: readonly ScheduleCell[]): readonly ScheduleCell[] {
+  const title = cells.find((cell) => cell.column === "paper" && isTitleColumn(cell.name) && hasCellContent(cell));
+  const isList = ({ column, name }: ScheduleCell): boolean => column === "paper" && isReadingList(name);
+  if (!title || !cells.some(isList)) return cells;
+  const isDescribed = cells.some((cell) => isPaperDetail(cell.column, cell.name) && hasCellContent(cell));
+  if (!isDescribed) return cells.map((cell) => (cell === title ? { ...cell, column: "topic" } : cell));
+  const others = cells.filter((cell) => cell !== title);
+  const isFurther = (cell: ScheduleCell): boolean => isList(cell) && !/required|mandatory|assigned/i.test(cell.name);
+  return [title, ...others.map((cell) => ({ ...cell, isFurther: isFurther(cell) }))];
 }
 
 /** In a table without a column of papers, a cell's own label counts, as in "paper: [Old Logs](…)". */
@@ -181,15 +195,20 @@ function readTopic(session: SessionDraft, { text, isPlain }: ScheduleCell, hasPa
 function readPapers(session: SessionDraft, cells: readonly ScheduleCell[]): void {
   const of = (kind: ColumnKind): readonly ScheduleCell[] => cells.filter(({ column }) => column === kind);
   const entriesOf = (kind: ColumnKind): readonly ClassifiedText[] =>
-    of(kind).map(({ name, text }) =>
-      classifyText(text, "column", isOptionalReadingLabel(normaliseColumnName(name)) ? "related" : "primary"),
+    of(kind).map(({ name, text, isFurther }) =>
+      classifyText(
+        text,
+        "column",
+        isFurther || isOptionalReadingLabel(normaliseColumnName(name)) ? "related" : "primary",
+      ),
     );
   const entries = entriesOf("paper");
   const papers = entries.flatMap(({ readings }) => readings);
   const links = entriesOf("link").flatMap(({ readings }) => readings.filter(({ link }) => link !== undefined));
   const detail = (kind: ColumnKind, at: number): string => {
     const lines = of(kind).flatMap(({ text }) => splitCellLines(text).map(stripMarkup));
-    return lines.length === papers.length ? (lines[at] ?? "") : at === 0 || kind !== "authors" ? lines.join(", ") : "";
+    if (lines.length === papers.length) return lines[at] ?? "";
+    return at === 0 || (kind !== "authors" && papers[at]?.role === papers[0]?.role) ? lines.join(", ") : "";
   };
   const readings = papers.map((paper, at): PageReading => {
     const names = parseAuthors(detail("authors", at));
@@ -211,7 +230,8 @@ function readPapers(session: SessionDraft, cells: readonly ScheduleCell[]): void
     );
     if (findLinks(text).length > 0 || links.length === 0) keepCell(session, { ...cell, text });
   }
+  const described = readings.filter(({ role }) => role === readings[0]?.role);
   for (const cell of of("authors"))
-    if (readings.length === 0 || readings.some(({ authors }) => authors.length === 0)) keepCell(session, cell);
+    if (readings.length === 0 || described.some(({ authors }) => authors.length === 0)) keepCell(session, cell);
   if (readings.length === 0) for (const cell of [...of("venue"), ...of("year")]) keepCell(session, cell);
 }

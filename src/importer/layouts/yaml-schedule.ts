@@ -10,6 +10,9 @@ import { readTable } from "./rows";
 /** A key and its quoted value, which may span lines. */
 const quoted = /^([ -]*\w[\w-]*: +)(?:"(?:[^"\\]|\\[^])*"|'(?:[^']|'')*')(?= *(?: #.*)?$)/gm;
 
+/** The keys of what a site shows beside a name or a link. */
+const decoration = /^(?:photo|image|img|picture|avatar|icon|logo)(?:[_-]?(?:url|path))?$/i;
+
 /** Reads the lines from `from` up to `to`, and returns whether they held a schedule. */
 export function readYamlSchedule(page: PageDraft, from: number, to: number, allowsUndated: boolean): boolean {
   const lines = page.lines.slice(from, to);
@@ -77,7 +80,7 @@ function tablesIn(node: unknown, search: Search): readonly SourceTable[] {
     const from = lineOf(start) - (page.line(lineOf(start) - 1).trim() === "-" ? 1 : 0);
     return { cells: names.map((name) => fields[at]?.get(name) ?? ""), from, to: lineOf(Math.max(start, end - 1)) + 1 };
   });
-  const table = { line: rows[0]?.from ?? 0, names, rows };
+  const table = { line: rows[0]?.from ?? 0, names, rows, isData: true };
   return fields.some(({ size }) => size > 1) && isWanted(table) ? [table] : inner;
 }
 
@@ -98,7 +101,7 @@ function textOf(value: unknown): string {
   const [name, link] = [/^(?:name|title|text|label|paper)$/i, /^(?:link|url|href|pdf)$/i].map((key) =>
     fields.find(([each]) => key.test(each)),
   );
-  const others = fields.filter((field) => field !== name && field !== link);
+  const others = fields.filter((field) => field !== name && field !== link && !decoration.test(field[0]));
   if (name === undefined) return fields.map(([key, text]) => `${key}: ${text}`).join("\n");
   const details = others.map(([key, text]) => {
     if (/^(?:true|yes)$/.test(text)) return `(${key})`;

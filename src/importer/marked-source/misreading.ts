@@ -1,7 +1,7 @@
-// Recognises an import in which most meetings went wrong, so that correcting its rows one by one is not worthwhile.
+// Recognises an import in which most meetings went wrong, so that it must not be saved.
 import { containsOneDate, isOnlyDate } from "../../reading/dates/dated-text";
 import type { GroupPage } from "../page";
-import { markLines, unreportedIn } from "./lines";
+import { isProse, type MarkedLine, markLines, unreportedIn } from "./lines";
 import { pageRows } from "./rows";
 
 /** Fewer failures are quick to correct by hand. */
@@ -12,8 +12,38 @@ const otherDatesMax = 3;
 const wayForward =
   "Copy the schedule into a spreadsheet with one row per meeting and the columns Date and Paper, or ask an assistant to convert it to schedule JSON, and import that instead.";
 
-/** Returns undefined unless more than half of the meetings that the source seems to have were missed or misread. */
+/** Returns why the import cannot be saved, or undefined if most of the source was understood. */
 export function describeMisreading(page: GroupPage, lines = markLines(page, pageRows(page))): string | undefined {
+  if (hasUnmatchedDates(page, lines))
+    return `Most of this schedule could not be read: its dates were not matched with their meetings. ${wayForward}`;
+  return hasEmptiedMeetings(page, lines) || isMostlyOtherText(page, lines)
+    ? `Most of this schedule could not be read: its text was left unused. ${wayForward}`
+    : undefined;
+}
+
+/** Whether most meetings came out as open slots, although there is unused text below their dates. */
+function hasEmptiedMeetings(page: GroupPage, lines: readonly MarkedLine[]): boolean {
+  const positions = new Map(lines.map(({ index }, at) => [index, at]));
+  const emptied = page.sessions.filter(({ isOpenSlot }, at) => {
+    const last = page.sources[at]?.lines.findLast((index) => positions.has(index));
+    const next = lines[(positions.get(last ?? -1) ?? NaN) + 1];
+    return isOpenSlot && next?.rows.length === 0 && !/^\s*#/.test(next.text) && unreportedIn(page, next).length > 0;
+  });
+  return emptied.length >= 2 && 2 * emptied.length > page.sessions.length;
+}
+
+/** Whether a page without dates has far more unused list items than meetings, as a project's README has. */
+function isMostlyOtherText(page: GroupPage, lines: readonly MarkedLine[]): boolean {
+  const { sessions } = page;
+  if (sessions.length === 0 || sessions.some(({ meeting }) => meeting !== undefined)) return false;
+  const unused = lines.filter(
+    (line) => line.rows.length === 0 && !isProse(line) && unreportedIn(page, line).length > 0,
+  );
+  return unused.length >= 2 * Math.max(failuresMin, sessions.length);
+}
+
+/** Whether more than half of the meetings that the source seems to have were missed or lost their dates. */
+function hasUnmatchedDates(page: GroupPage, lines: readonly MarkedLine[]): boolean {
   const dated = lines.filter((line) => unreportedIn(page, line).some(({ kind }) => kind === "date"));
   const rows = page.sessions.map(({ meeting, title }, at) => {
     const own = dated.filter(({ index }) => page.sources[at]?.lines.includes(index)).length;
@@ -29,7 +59,5 @@ export function describeMisreading(page: GroupPage, lines = markLines(page, page
   // A list of papers without dates is no failure, unless the source did have dates.
   const hasLostDates = missed + undated.filter(({ hasLostDate }) => hasLostDate).length >= failuresMin;
   const failures = missed + (hasLostDates ? undated.length : 0);
-  return rows.length > 0 && failures >= failuresMin && 2 * failures > rows.length + missed
-    ? `Most of this schedule could not be read: its dates were not matched with their meetings. ${wayForward}`
-    : undefined;
+  return rows.length > 0 && failures >= failuresMin && 2 * failures > rows.length + missed;
 }

@@ -35,4 +35,5 @@ export function cleanTitle(text: string): string {
 export const splitCellLines = (text: string): readonly string[] =>
   text.split(/\s*(?:<br\s*\/?>|\n)\s*/i).filter((line) => /[^\s*_]/.test(line));
 
-export const isPlaceholder = (text: string): boolean => /^(?:tb[adc]|none|n\/?a|[-–—?.]+)\.?$/i.test(stripMarkup(text));
+export const isPlaceholder = (text: string): boolean =>
+  /^(?:[[(]?(?:tb[adc]|none|n\/?a)[\])]?|[-–—?.]+)\.?$/i.test(stripMarkup(text));

@@ -154,12 +154,25 @@ export function chronologicalOrder(parsed: readonly (PartialDate | undefined)[])
 export const crossesNewYear = (earlier: PartialDate, later: PartialDate): boolean =>
   (earlier.month - later.month) * 31 + earlier.day - later.day > 180;
 
+/**
+ * Returns the year of the earliest date, counting backwards from the first date that has a year. A page's year takes
+ * precedence, unless it is that same year, as when "Spring 2027" begins in December.
+ */
+function startingYear(dates: readonly PartialDate[], pageYear: number | undefined): number | undefined {
+  const anchor = dates.findIndex(({ year }) => year !== undefined);
+  const known = dates[anchor]?.year;
+  if (known === undefined || (pageYear ?? known) !== known) return pageYear;
+  return known - dates.slice(0, anchor).filter((date, at) => crossesNewYear(date, dates[at + 1] ?? date)).length;
+}
+
 /** Reads meetings in page order, which may be newest first. Dates without a year roll over at New Year. */
 export function parseMeetings(texts: readonly string[], dates: DateContext): readonly ParsedMeeting[] {
   const parsed = texts.map((text) => parseDateTime(splitByZone(text)[0] ?? "", dates.dayFirst).days[0]);
   const order = chronologicalOrder(parsed);
-  const firstKnown = order.map((at) => parsed[at]?.year).find((year) => year !== undefined);
-  let year = dates.year ?? firstKnown;
+  let year = startingYear(
+    order.flatMap((at) => parsed[at] ?? []),
+    dates.year,
+  );
   let last = undefined as PartialDate | undefined;
   const found = new Map<number, ParsedMeeting>();
   for (const [position, at] of order.entries()) {

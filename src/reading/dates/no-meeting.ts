@@ -6,8 +6,13 @@ const cancellationPatterns = [
   "f[äa]llt aus|entf[äa]llt|keine? (?:sitzung|treffen|seminar|kurs|vorlesung)|annulée?|pas de (?:séance|réunion)",
   "cancelad[oa]s?|(?:sin|no hay) (?:clase|reunión|sesión)|(?:sem|não há) (?:aula|reunião|encontro)",
 ].join("|");
+const festival =
+  "thanksgiving|christmas|x-?mas|easter|(?:(?:chinese|lunar) )?new year(?:['’]?s)?(?: day| eve)?|diwali|eid|passover";
+const period =
+  "spring|winter|summer|fall|autumn|holiday|festive|(?:mid[ -]?)?(?:semester|term)|reading week|end[ -]of[ -](?:year|term)|year[ -]end|exam|conference";
+const occasion = `(?:${festival}|${period})`;
 const reasonPatterns = [
-  "(?:spring|winter|summer|fall|autumn|thanksgiving|christmas|easter|semester|mid-?term|reading week) break|holidays?|recess",
+  `(?:${occasion}(?: ?[/&] ?| and ))?${occasion} (?:break|holidays?|vacation|recess|closure)|(?:(?:bank|public|national|university) )?holidays?|recess`,
   "finals week|(?:memorial|labou?r|veterans|presidents['’]?|mlk) day",
   "ferien|feiertag|vacances|jour férié|feriados?|vacaciones|férias|recesso",
 ].join("|");
@@ -15,8 +20,10 @@ const reasonPatterns = [
 export const noMeetingPattern = new RegExp(`(?<!\\p{L})(?:${cancellationPatterns}|${reasonPatterns})(?!\\p{L})`, "iu");
 
 /** Phrases that indicate a day off only if they are the entire text. */
-const dayOff =
-  /^(?:break|off|skip|adjourned|postponed|vacation|reading week|finals(?: week)?|exams?(?: week)?|good friday|easter(?: monday)?|thanksgiving|christmas|new year(?:['’]s(?: day| eve)?)?)$/i;
+const dayOff = new RegExp(
+  String.raw`^(?:(?:\S+ )?break(?: week| \(.*\))?|off|skip|adjourned|postponed|vacation|reading week|finals(?: week)?|exams?(?: week)?|good friday|easter monday|christmas (?:day|eve)|${festival})$`,
+  "i",
+);
 
 /** Phrases that may be followed by a reason, as in "Week off (conference)". */
 const dayOffWithReason =

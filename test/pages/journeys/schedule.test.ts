@@ -253,3 +253,30 @@ test("a sheet's calls stay out of Git but in view, and its dates wait for their 
   await planner.getByText("Correct the marked date").waitFor();
   expect(await planner.getByText("Everything is saved.").count()).toBe(0);
 });
+
+test("a new group starts in the browser's time zone, which may not be the host's", async () => {
+  const { window } = await openWorkspace(
+    {},
+    {
+      prepare: async (tab) => {
+        const session = await tab.context().newCDPSession(tab);
+        await session.send("Emulation.setTimezoneOverride", { timezoneId: "Pacific/Auckland" });
+      },
+    },
+  );
+  await window.run("idsrg.newSession");
+  const planner = await window.frameWith(".planner");
+  await planner.getByRole("button", { name: "Time, place and website…" }).click();
+  expect(await planner.getByLabel("Time zone").inputValue()).toBe("Pacific/Auckland");
+});
+
+test("an import that left most of its text unused cannot be saved", async () => {
+  const items = [2, 9, 16].map((day) => `- ${day} March 2037\nwe talk about tides\n`);
+  const { editor, window } = await openWorkspace({ "club.md": `# Club\n\n${items.join("\n")}` });
+  await window.run("idsrg.importPage", uriOf(`${folder}/club.md`));
+  const planner = await window.frameWith(".with-source");
+  await planner.getByLabel("Group", { exact: true }).fill("Club");
+  await planner.getByRole("button", { name: /^(?:Create|Save)/ }).click();
+  await planner.getByText(/Nothing was written\. Most of this schedule/).waitFor();
+  expect(editor.disk.textsUnder(`${folder}/sessions`)).toEqual({});
+});

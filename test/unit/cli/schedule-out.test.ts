@@ -284,3 +284,12 @@ it("shows every field that it saves", async () => {
   ])
     expect(output).toContain(field);
 });
+
+it.each([
+  ["meetings without their text", ["5", "12", "19"].map((day) => `- ${day} January 2027\nwe talk about tides`)],
+  ["a page that is no schedule", ["- [Tides](https://papers.example/t.pdf)", ...Array(9).fill("- wash the cups")]],
+])("writes nothing for %s, and says so", async (_, items) => {
+  const { code, output } = await importPage(`# Club\n\nWelcome.\n\n${items.join("\n\n")}\n`);
+  expect([code, existsSync(join(root, "season"))]).toEqual([2, false]);
+  expect(output).toMatch(/Nothing was written\. Most of this schedule could not be read/);
+});

@@ -51,6 +51,14 @@ async function withImportedPage() {
 }
 
 describe("a season", () => {
+  it("is not imported from a page whose text was mostly left unused", async () => {
+    const items = ["5", "12", "19"].map((day) => `- ${day} January 2031\nwe talk about tides\n`);
+    const { services, disk } = await openClub({ files: { "/club/page.md": `# Tides\n\n${items.join("\n")}` } });
+    await services.run("idsrg.importPage", { page: uriOf("/club/page.md"), confirmed: true });
+    expect(world.messages.at(-1)).toMatch(/Nothing was written/);
+    expect(disk.textsUnder("/club/sessions/tides")).toEqual({});
+  });
+
   it("is imported from a page with its unrecognised content, and importing again keeps local edits", async () => {
     const { services, disk, importPage, imported } = await withImportedPage();
     const names = ["1-first.md", "2-second.md", "group-page.json", "group-page.md", "season.md"];

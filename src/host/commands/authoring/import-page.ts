@@ -51,6 +51,8 @@ export async function importPage(services: FeatureServices, subject: unknown): P
     throw new Error(
       vscode.l10n.t("No sessions were found. {0}", describePrivateLines(source.privateLines) || page.cause),
     );
+  const misreading = describeMisreading(page);
+  if (misreading) throw new Error(vscode.l10n.t("Nothing was written. {0}", misreading));
   await checkSource(source, target.folder);
   const merge = await planImport(workspaceFiles, target, source, pinned, earlier);
   const context = await tableContext(target.folder, emptyPlan(now.today, now.place), target.season);
@@ -98,7 +100,7 @@ function showOutcome(page: GroupPage, written: number, warnings: readonly string
       ? vscode.l10n.t("“{0}” is already up to date: {1}.", page.season.title, count)
       : vscode.l10n.t("Imported “{0}”: {1}.", page.season.title, count),
     ...warnings,
-    describeMisreading(page) ?? (findings > 0 && vscode.l10n.t("Lines with unused text or a warning: {0}.", findings)),
+    findings > 0 && vscode.l10n.t("Lines with unused text or a warning: {0}.", findings),
     ...describeAssumptions(page),
   ];
   void vscode.window.showInformationMessage(sentences.filter(Boolean).join(" "));

@@ -1,5 +1,8 @@
 // Previews and saves an import or a paste on behalf of the planner.
 import * as vscode from "vscode";
+import { markLines } from "../../../importer/marked-source/lines";
+import { describeMisreading } from "../../../importer/marked-source/misreading";
+import { planRows } from "../../../importer/marked-source/rows";
 import { describeOpenOrder } from "../../../importer/page";
 import type { FileTexts } from "../../../importer/season/file-access";
 import { hereAndNow, type ImportSource, importSource } from "../../../importer/season/source";
@@ -90,6 +93,9 @@ export async function prepareImport(
   const { plan, merge, conflicts, filesWith } = await importIntoTable(context, source, pending.interpretation);
   const openOrder = describeOpenOrder(merge.page);
   if (openOrder) throw new Error(vscode.l10n.t("{0} Choose one above the table.", openOrder));
+  // Rows that the organiser has filled in by hand count as read.
+  const misreading = describeMisreading(merge.page, markLines(merge.page, planRows(merge.page, edited, pending.keys)));
+  if (misreading) throw new Error(vscode.l10n.t("Nothing was written. {0}", misreading));
   const taken = await askToResolveConflicts(conflicts);
   if (!taken) return undefined;
   const texts = filesWith(rebaseOntoImport(pending.plan, edited, plan, "").plan, taken);

@@ -1,5 +1,6 @@
 // Writes a passage on one line without changing its meaning. Simple scripts stay text. A displayed formula, or one with
-// stacked parts, is replaced by a mark, and the passage is kept as a picture too.
+// stacked parts, is replaced by a mark. A passage with any mathematics is kept as a picture too, because a misread
+// symbol cannot be detected.
 import { memoize } from "../../base/maps";
 import { collapseWhitespace } from "../../base/text";
 import type { TextSpan } from "../anchors/searchable-text";
@@ -22,7 +23,7 @@ import { hasWords, type Level, levelsOf, type Script } from "./text-levels";
 
 interface Quotation {
   readonly text: string;
-  /** The passage's printed lines if its text has a mark or may be wrong, and otherwise none. */
+  /** The passage's printed lines if it has mathematics or its text may be wrong, and otherwise none. */
   readonly areas: readonly PrintedArea[];
 }
 
@@ -40,6 +41,10 @@ const notations = {
 
 /** Marks that are raised in any case, and the endings of ordinals. */
 const needsNoNotation = /^(?:[′″'’*∗†‡§¶®©™°◦]+|st|nd|rd|th|TM)$/;
+
+/** Operators and relations, mathematical letters and brackets, primes, scripts, and Greek letters outside a word. */
+const mathematicalSign =
+  /(?!(?<=\b[Cc]\+?)\+)\p{Sm}|[\u{1D400}-\u{1D7FF}ℂℓℕℙℚℝℤ←-⇿⌈-⌋⟦-⟩′″^²³¹⁰-₎]|(?<!\p{sc=Greek})\p{sc=Greek}{1,2}(?!\p{sc=Greek})/u;
 
 const italicGap = /(?<=\bf) (?=\p{L})|(?<=\p{L}) (?=f\b)/gu;
 
@@ -178,8 +183,17 @@ export function quotationOf(
     return formatScript(textOf(own), level, textOf(runs[at + 1]?.atoms ?? []));
   });
   const text = paper.repair(attachAccents(collapseWhitespace(texts.join(""))));
+  const hasScripts = runs.some(
+    ({ level, atoms: own }) => level !== "base" && !needsNoNotation.test(textOf(own).trim()),
+  );
+  // An article is typeset from its own text, so its signs are certain.
+  const hasMathematics = !paper.lines[0]?.isInArticle && (hasScripts || mathematicalSign.test(text));
   const needsPicture =
-    isScan || levels.includes("stacked") || text.includes(unknownSymbol) || hasDoubtfulLetter(text, paper.text);
+    isScan ||
+    hasMathematics ||
+    levels.includes("stacked") ||
+    text.includes(unknownSymbol) ||
+    hasDoubtfulLetter(text, paper.text);
   return {
     text: text.replaceAll(new RegExp(`${unknownSymbol}+`, "g"), quotationMarks.symbol),
     areas: needsPicture ? areasOf(atoms).map((area) => withWholeEquations(area, paper)) : [],

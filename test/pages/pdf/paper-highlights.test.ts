@@ -173,3 +173,23 @@ test("on a Mac, passages are highlighted, adjusted, coloured and listed", async 
     await eventually(() => page.getByRole("article").count()).toBe(3);
   });
 });
+
+test("closing Find on a sentence that a figure interrupts shows only the sentence as selected", async () => {
+  const { page, editor } = await openPaper(ledger());
+  await editor.settled();
+  const looksSelected = (text: string) =>
+    line(page, text).evaluate(
+      (word) =>
+        getSelection()!.containsNode(word, true) &&
+        getComputedStyle(word, "::selection").backgroundColor !== "rgba(0, 0, 0, 0)",
+    );
+  await page.keyboard.press("ControlOrMeta+f");
+  await page.keyboard.insertText("always identifies the entry");
+  await page.getByRole("status").getByText(/^1 of/).waitFor();
+  await page.keyboard.press("Escape");
+  await editor.settled();
+  const texts = ["always identifies", "Figure 8: The tower", "the entry that it corrects"];
+  expect(await Array.fromAsync(texts, looksSelected)).toEqual([true, false, true]);
+  await line(page, "Figure 8: The tower").click({ clickCount: 2 });
+  expect(await looksSelected("Figure 8: The tower")).toBe(true);
+});

@@ -8,6 +8,8 @@ import type { TextLayerMap } from "./text-layer-map";
 export class PaperSelection {
   readonly #viewer: PaperViewer;
   readonly #textLayers: () => TextLayerMap | undefined;
+  /** A selection is one DOM range, so it includes any figure that interrupts its passage. These words hide that. */
+  #passedOver: readonly HTMLElement[] = [];
 
   constructor(viewer: PaperViewer, textLayers: () => TextLayerMap | undefined) {
     this.#viewer = viewer;
@@ -20,7 +22,18 @@ export class PaperSelection {
     const last = ranges.at(-1);
     if (!first || !last) return;
     getSelection()?.setBaseAndExtent(first.startContainer, first.startOffset, last.endContainer, last.endOffset);
+    const range = selectedRange();
+    this.#passOver((range && this.#textLayers()?.wordsBesides(range, span)) ?? []);
+    document.addEventListener("selectstart", this.#reset, { once: true });
     if (last.endContainer.parentElement) this.#viewer.reveal(last.endContainer.parentElement);
+  }
+
+  readonly #reset = (): void => this.#passOver([]);
+
+  #passOver(words: readonly HTMLElement[]): void {
+    for (const word of this.#passedOver) word.classList.remove("passed-over");
+    for (const word of words) word.classList.add("passed-over");
+    this.#passedOver = words;
   }
 
   /**

@@ -74,16 +74,7 @@ export class TextLayerMap implements PassageText {
 
   /** Returns the characters that a DOM range covers, without surrounding white space. */
   exactSpan(range: Range): TextSpan | undefined {
-    const touched = [...this.#renderedPages.values()]
-      .filter(({ element }) => range.intersectsNode(element))
-      .toSorted((one, other) => one.number - other.number)
-      .flatMap(({ number, words }) =>
-        words.flatMap((word, piece) =>
-          word.isConnected && word.textContent !== "" && range.intersectsNode(word)
-            ? [{ page: number, piece, word }]
-            : [],
-        ),
-      );
+    const touched = this.#wordsIn(range);
     const first = touched[0];
     const last = touched.at(-1);
     if (!first || !last) return undefined;
@@ -93,6 +84,25 @@ export class TextLayerMap implements PassageText {
     const start = paper.offsetOf({ ...first, offset: offset(first.word, range.startContainer, range.startOffset, 0) });
     const end = paper.offsetOf({ ...last, offset: offset(last.word, range.endContainer, range.endOffset, Infinity) });
     return trimSpan(paper.text, { start, end });
+  }
+
+  /** Returns the words in a DOM range that are no part of a span, such as those of a figure that interrupts it. */
+  wordsBesides(range: Range, span: TextSpan): readonly HTMLElement[] {
+    const own = new Set(this.passages.piecesOf(span).map(({ page, piece }) => `${page} ${piece}`));
+    return this.#wordsIn(range).flatMap(({ page, piece, word }) => (own.has(`${page} ${piece}`) ? [] : word));
+  }
+
+  #wordsIn(range: Range): readonly { readonly page: number; readonly piece: number; readonly word: HTMLElement }[] {
+    return [...this.#renderedPages.values()]
+      .filter(({ element }) => range.intersectsNode(element))
+      .toSorted((one, other) => one.number - other.number)
+      .flatMap(({ number, words }) =>
+        words.flatMap((word, piece) =>
+          word.isConnected && word.textContent !== "" && range.intersectsNode(word)
+            ? [{ page: number, piece, word }]
+            : [],
+        ),
+      );
   }
 
   /** Returns the DOM ranges of a span on the rendered pages: one per page, and more if a figure interrupts it. */

@@ -7,6 +7,7 @@ import { drawingAt, isDrawingPath } from "../../reading/scenes/drawing-steps";
 import type { Cue, Scene } from "../../reading/model/scene";
 import type { PaperFigures } from "../pdf/previews/paper-figures";
 import { htmlElement } from "../platform/html-element";
+import { lastingContext } from "../platform/lasting-context";
 import { dataUrl, type ImageReader } from "../platform/local-images";
 import type { Still, Stills } from "../stage/showing";
 import { ignoring } from "../../wire/failures";
@@ -85,7 +86,7 @@ function cropped(figure: HTMLCanvasElement, { crop }: Scene): HTMLCanvasElement 
   const across = (percent: number): number => Math.ceil((figure.width * percent) / 100);
   const down = (percent: number): number => Math.ceil((figure.height * percent) / 100);
   const part = htmlElement("canvas", { width: across(crop.right - crop.left), height: down(crop.bottom - crop.top) });
-  part.getContext("2d")?.drawImage(figure, -across(crop.left), -down(crop.top));
+  lastingContext(part)?.drawImage(figure, -across(crop.left), -down(crop.top));
   return part;
 }
 

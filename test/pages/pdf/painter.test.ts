@@ -7,6 +7,22 @@ import { journal, setPaper } from "../../papers/set-paper";
 import { isStream, line, sheet, textIsRead, useTool } from "../paper-parts";
 import { openWholePages } from "../session-page";
 
+/** Opens whole pages, and marks each canvas that is filled with one bitmap, as the worker's pages are. */
+const openMarked = (pdf: Uint8Array) =>
+  openWholePages(pdf, {
+    prepare: (page) =>
+      page.addInitScript(() => {
+        localStorage.setItem("idsrg one column", "false");
+        const { prototype } = CanvasRenderingContext2D;
+        prototype.drawImage = new Proxy(prototype.drawImage, {
+          apply(draw, context: CanvasRenderingContext2D, values: unknown[]) {
+            if (values.length === 3 && values[0] instanceof ImageBitmap) context.canvas.dataset["by"] = "worker";
+            return Reflect.apply(draw, context, values);
+          },
+        });
+      }),
+  });
+
 const square = "0 0 0 rg 100 100 200 200 re f";
 
 /** Returns where a page was drawn, and its colour in the middle of `square`. */
@@ -17,12 +33,12 @@ const drawingOf = (page: Page, number: number) =>
       const copy = new OffscreenCanvas(1, 1).getContext("2d")!;
       copy.drawImage(canvas, canvas.width / 3, 0.75 * canvas.height, 1, 1, 0, 0, 1, 1);
       const [red, green, blue] = copy.getImageData(0, 0, 1, 1).data;
-      return { by: canvas.getContext("2d") ? "page" : "worker", colour: [red, green, blue] };
+      return { by: canvas.dataset["by"] ?? "page", colour: [red, green, blue] };
     });
 
 test("pages come from the worker, even after others were cancelled, and their fonts stay out of the document", async () => {
   const pdf = makePdf(setPaper(longIsland(160), journal), { ...journal, raw: { operators: square, fonts: {} } });
-  const { page, editor } = await openWholePages(pdf);
+  const { page, editor } = await openMarked(pdf);
   await textIsRead(page);
   await editor.settled();
   expect(await drawingOf(page, 1)).toEqual({ by: "worker", colour: [0, 0, 0] });
@@ -46,7 +62,7 @@ test("the worker draws a page's own picture, even if it has skipped the pages be
   const pages = setPaper(longIsland(160), journal).map((marks, at) =>
     at === 5 ? [{ kind: "picture", x: 100, y: 100, width: 2000, height: 2000 } as const] : marks,
   );
-  const { page, editor } = await openWholePages(makePdf(pages, journal));
+  const { page, editor } = await openMarked(makePdf(pages, journal));
   await textIsRead(page);
   await sheet(page, 6).evaluate((target) => target.scrollIntoView());
   await sheet(page, 6).locator(".endOfContent").waitFor({ state: "attached" });
@@ -62,7 +78,7 @@ test("a page that needs a filter is drawn by the page itself, and can still be c
     resources: ` /ExtGState << /G << /TR ${inverted} >> >>`,
   };
   const pdf = makePdf(setPaper(island, journal), { ...journal, raw: { ...raw, fonts: {} } });
-  const { page, editor } = await openWholePages(pdf);
+  const { page, editor } = await openMarked(pdf);
   await textIsRead(page);
   await editor.settled();
   expect(await drawingOf(page, 1)).toEqual({ by: "page", colour: [0, 255, 255] });

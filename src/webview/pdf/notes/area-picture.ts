@@ -4,6 +4,7 @@ import { type Citation, citedQuote } from "../../../reading/model/note";
 import type { Pixels } from "../../../reading/papers/compare-pictures";
 import { ignoring } from "../../../wire/failures";
 import { htmlElement } from "../../platform/html-element";
+import { lastingContext } from "../../platform/lasting-context";
 import { announce } from "../../ui/status";
 import type { PaperHost } from "../paper-host";
 
@@ -50,7 +51,7 @@ export async function loadAreaPicture(
     if (!bytes) return undefined;
     const image = await createImageBitmap(new Blob([bytes.slice()]));
     const canvas = htmlElement("canvas", { width: image.width, height: image.height });
-    canvas.getContext("2d")?.drawImage(image, 0, 0);
+    lastingContext(canvas)?.drawImage(image, 0, 0);
     return canvas;
   } catch (error) {
     return ignoring("the image may be missing or damaged")(error);
@@ -74,4 +75,4 @@ export async function copyPicture(dataUrl: Promise<string | undefined>): Promise
 }
 
 export const pixelsOf = (canvas: HTMLCanvasElement): Pixels =>
-  canvas.getContext("2d")?.getImageData(0, 0, canvas.width, canvas.height) ?? { width: 0, height: 0, data: [] };
+  lastingContext(canvas)?.getImageData(0, 0, canvas.width, canvas.height) ?? { width: 0, height: 0, data: [] };

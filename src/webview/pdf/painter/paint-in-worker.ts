@@ -1,6 +1,7 @@
 // Makes pdf.js's `render` ask the worker's painter for a bitmap. A page that the painter declines is drawn here.
 // This replaces private members of pdf.js, so test/pages/pdf/painter.test.ts fails if an upgrade changes them.
 import { type PDFPageProxy, RenderingCancelledException, type RenderTask } from "pdfjs-dist/legacy/build/pdf.mjs";
+import { lastingContext } from "../../platform/lasting-context";
 import {
   canPaint,
   type PaintedInk,
@@ -56,18 +57,6 @@ function withholdFonts({ fontLoader }: Transport): () => void {
     fontLoader.addNativeFontFace = add;
     for (const font of fonts.splice(0)) add(font);
   };
-}
-
-/** pdf.js frees a canvas by emptying it, which a bitmap would outlast until the next garbage collection. */
-function showBitmap(canvas: HTMLCanvasElement, bitmap: ImageBitmap): void {
-  const context = canvas.getContext("bitmaprenderer");
-  context?.transferFromImageBitmap(bitmap);
-  const resizes = new MutationObserver(() => {
-    if (canvas.width > 0) return;
-    resizes.disconnect();
-    context?.transferFromImageBitmap(null);
-  });
-  resizes.observe(canvas, { attributeFilter: ["width"] });
 }
 
 /** Applies to all pages of the document to which `first` belongs, until it is `closed`. */
@@ -128,9 +117,8 @@ export function paintInWorker(first: PDFPageProxy, worker: Worker, closed: Abort
         if (job.inkDensity) this.paintedInk ??= inkOf(id);
         this.paintedWidths ??= reply.widths;
         this.imageCoordinates ??= reply.imageCoordinates;
-        // Other callers go on to draw on their canvases.
-        if (job.isForViewer) showBitmap(canvas, reply.bitmap);
-        else canvas.getContext("2d", { alpha: false, willReadFrequently: true })?.drawImage(reply.bitmap, 0, 0);
+        // A "bitmaprenderer" context would save this copy, but goes blank when the graphics process restarts.
+        lastingContext(canvas, { alpha: false })?.drawImage(reply.bitmap, 0, 0);
         resolve();
       };
       pending.set(id, { answer, abandon: () => task.cancel?.() });

@@ -9,6 +9,7 @@ import { joinLines } from "../../../reading/papers/lines";
 import { heightOf, type PageBox, widthOf } from "../../../reading/papers/page-box";
 import { cropArea, type PrintedArea } from "../../../reading/papers/printed-area";
 import { htmlElement } from "../../platform/html-element";
+import { lastingContext } from "../../platform/lasting-context";
 import { inkOf } from "../stream/read-ink";
 
 /** Canvas pixels per PDF unit: sharp when a figure is enlarged, or shown on a high-density screen. */
@@ -93,7 +94,7 @@ export async function drawAreas(
   const height = sum(crops.map(({ box }) => heightOf(box) + areaGap)) - areaGap;
   const scale = Math.min(wanted, pixelsMax / Math.max(width, height));
   const canvas = htmlElement("canvas", { width: Math.round(scale * width), height: Math.round(scale * height) });
-  const context = canvas.getContext("2d");
+  const context = lastingContext(canvas);
   if (context) Object.assign(context, { fillStyle: "white" }).fillRect(0, 0, canvas.width, canvas.height);
   let top = 0;
   for (const { page, box } of crops) {
@@ -155,7 +156,7 @@ export async function drawFloat(
   const scale = Math.min(wanted, pixelsMax / Math.max(widthOf(box), heightOf(box)));
   const frame = frameOf(box, scale);
   const canvas = await drawRectangle(page, frame, scale / page.userUnit, intent);
-  const context = canvas.getContext("2d");
+  const context = lastingContext(canvas);
   if (context && (isShared || !isSure)) {
     const { x, y, width, height } = rectangleOf(page, float.captionBox, scale / page.userUnit);
     // The page is white in every theme.
@@ -181,7 +182,7 @@ const warning = "Its edges are unclear, so more of the page is shown.";
 function withWarning(crop: HTMLCanvasElement): HTMLCanvasElement {
   const size = Math.ceil(crop.width / 28);
   const canvas = htmlElement("canvas", { width: crop.width, height: crop.height + 2 * size });
-  const context = canvas.getContext("2d");
+  const context = lastingContext(canvas);
   if (!context) return crop;
   Object.assign(context, { fillStyle: "#e6ecfb" }).fillRect(0, 0, crop.width, 2 * size);
   Object.assign(context, { fillStyle: "black", font: `${size}px sans-serif` });

@@ -4,6 +4,7 @@ import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
 import type { PaperFloat } from "../../../reading/papers/floats";
 import { htmlElement } from "../../platform/html-element";
+import { lastingContext } from "../../platform/lasting-context";
 import { loadOnce } from "../../platform/load-once";
 import { drawFloat } from "./draw-float";
 
@@ -20,7 +21,7 @@ async function drawThumbnail(pdf: PDFDocumentProxy, figure: PaperFloat): Promise
   const source = await loadOnce(thumbnails, figure, () => drawFloat(pdf, figure, { pixelsMax: thumbnailPixels }));
   const { width, height, className, role } = source;
   const copy = htmlElement("canvas", { width, height, className, role, ariaLabel: figure.name });
-  copy.getContext("2d")?.drawImage(source, 0, 0);
+  lastingContext(copy)?.drawImage(source, 0, 0);
   return copy;
 }
 

@@ -42,7 +42,7 @@ export const aliases: Readonly<Record<string, Partial<Omit<KnownPaper, "id" | "g
     links: ["archive/spanner-osdi2012.pdf", "osdi12-final-16"],
     labs: ["spanner", "truetime", "commit-wait"],
   },
-  "bengfort-bandits": { names: ["Anti-Entropy Bandits"] },
+  "bengfort-bandits": { names: ["Anti-Entropy Bandits"], links: ["ieeexplore.ieee.org/document/8416408"] },
   "grpc-what-is": { names: ["gRPC"] },
   "ongaro-raft": {
     names: ["Raft", "Raft consensus", "Raft consensus algorithm", "The Raft consensus algorithm"],

@@ -1,8 +1,15 @@
 import { expect, it } from "vitest";
 import { relativePath } from "../../../src/base/relative-path";
 import { citationPdfUrl, onlyPaperLink, parseHtmlPage } from "../../../src/reading/papers/landing-page";
-import { directPdfUrl, needsBrowser, pdfUrlsIn } from "../../../src/reading/papers/pdf-url";
+import {
+  directPdfUrl,
+  mayNeedSubscription,
+  needsBrowser,
+  pdfUrls,
+  pdfUrlsIn,
+} from "../../../src/reading/papers/pdf-url";
 import type { BorrowedGuide, Reading } from "../../../src/reading/model/session";
+import { shippedCatalogue } from "./shipped-catalogue";
 
 it.each([
   ["/c:/group/notes/papers.json", "/C:/group/pdfs/raft.pdf", "../pdfs/raft.pdf"],
@@ -65,4 +72,14 @@ it("reads a landing page as a browser does", () => {
   expect(citationPdfUrl(parseHtmlPage(`<!-- ${tag("old.pdf")} -->${tag("caf&eacute;.pdf")}`))).toBe("café.pdf");
   expect(onlyPaperLink(parseHtmlPage('<a title="1 > 0" href="a.pdf"><img alt="PDF"></a>'))).toBe("a.pdf");
   expect(onlyPaperLink(parseHtmlPage(`<a href="a.pdf">${"<b>".repeat(20_000)}Paper`))).toBe("a.pdf");
+});
+
+it("starts each of Summer 2021's main papers at a free copy, and has no publisher's page as a mirror", () => {
+  const readings = shippedCatalogue()
+    .filter(({ name }) => name === "summer-2021")
+    .flatMap(({ sessions }) => sessions.flatMap(({ session }) => session.readings))
+    .filter(({ role, kind }) => role === "primary" && kind === "paper");
+  const addresses = readings.flatMap((reading) => [pdfUrls(reading)[0] ?? [], reading.mirror ?? []].flat());
+  expect(addresses).toContain("https://s10251.pcdn.co/pdf/2021-bender-parrots.pdf");
+  expect(addresses.filter(mayNeedSubscription)).toEqual([]);
 });

@@ -66,6 +66,20 @@ test("Back goes straight to the reading after a long row of simulations", async 
   expect([[...shown], await topLine(window.page)]).toEqual([["2. Paxos"], line]);
 });
 
+test("a session that was left for the next simulation returns to its own place", async () => {
+  const { window } = await readPaxos();
+  await window.run("idsrg.runSimulation", "grpc");
+  await button(window.page, "Back to where you were").waitFor();
+  const visited = window.activeTab;
+  await window.run("idsrg.runSimulation", "raft");
+  await window.act(() => window.activeTab.panel.dispose());
+  await window.act(() => visited.panel.reveal());
+  const traces = () => window.page.locator(".path-back, .entry.is-running").count();
+  expect([window.activeTab.panel.title, await traces()]).toEqual([visited.panel.title, 0]);
+  await window.reload();
+  expect([window.activeTab.panel.title, await traces()]).toEqual([visited.panel.title, 0]);
+});
+
 async function jumpTo(window: EditorWindow, section: string): Promise<void> {
   await window.page.locator(".outline summary").click();
   await window.act(() => window.page.locator(".outline").getByRole("link", { name: section }).click());

@@ -77,6 +77,7 @@ type NavigationMethod =
   | "discuss"
   | "introduce"
   | "endExcursion"
+  | "abandonExcursion"
   | "returnToBookmark"
   | "showStep"
   | "playBeside"
@@ -90,6 +91,7 @@ const keepsPosition = new Set<NavigationMethod | undefined>([
   "compose",
   "introduce",
   "endExcursion",
+  "abandonExcursion",
   "returnToBookmark",
   "showStep",
   "playBeside",

@@ -224,6 +224,8 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
     const { panelHistory } = this.#dependencies;
     const from = panelHistory.current;
     const origin = this.#otherThan(entry);
+    if (options.navigation?.method === "introduce" && options.navigation.params.anchor !== undefined)
+      this.#leaveVisitedSession(entry);
     const show = (): void => {
       if (from) panelHistory.recordActivity(from);
       this.#show(entry, options, origin);
@@ -250,6 +252,13 @@ export class ReaderPanels implements vscode.Disposable, vscode.WebviewPanelSeria
     const fromOtherPanel = this.#dependencies.panelHistory.recordNavigation(reader.panel);
     reader.panel.reveal(requestedColumn(options), options.preserveFocus);
     reader.navigate(options.navigation, fromOtherPanel, origin);
+  }
+
+  /** Back will skip a session that the reader only visited for a simulation, so nothing else would end that visit. */
+  #leaveVisitedSession(next: SessionEntry): void {
+    const last = this.#last;
+    if (last && last.entry.uri !== next.uri && last.sessionBeingRead !== last.entry.uri)
+      last.navigate({ method: "abandonExcursion", params: {} }, false);
   }
 
   /** Returns the URI of the session that is being read, unless that is `entry`. */

@@ -1,4 +1,5 @@
 // The search page. It downloads the site's text and searches it with the editor's own index.
+import { uniqueBy } from "../../base/maps";
 import { plural } from "../../base/text";
 import { linkToRun } from "../../reading/page/failure-link";
 import { isPassage, withoutSectionNumber } from "../../reading/search/documents";
@@ -24,7 +25,8 @@ async function start(): Promise<void> {
   const open = from ? index.withLenders({ group: from.path }, pathOf) : [];
   const update = (): void => {
     const query = input.value.trim();
-    const hits = index.search(query, { open });
+    // Two sessions on one paper share its texts, and a guide may repeat a sentence.
+    const hits = uniqueBy(index.search(query, { open }), (hit) => textsOf(corpus, hit).join("\n"));
     const rows = hits.map((hit) => row(corpus, hit));
     document.getElementById("results")?.replaceChildren(...rows);
     status.textContent = query === "" ? "" : summary(hits);
@@ -47,7 +49,10 @@ function summary(hits: readonly SearchHit[]): string {
     : "Nearest matches";
 }
 
-function row({ sessions }: SearchCorpus, hit: SearchHit): HTMLElement {
+function textsOf(
+  { sessions }: SearchCorpus,
+  hit: SearchHit,
+): readonly [heading: string, detail: string, source: string] {
   const owner = sessions.find(({ path }) => path === hit.group);
   const [heading, detail] = isPassage(hit.place)
     ? [withoutSectionNumber(hit.title), hit.excerpt]
@@ -55,10 +60,15 @@ function row({ sessions }: SearchCorpus, hit: SearchHit): HTMLElement {
   const source = ["lab" in hit.place ? "Simulation" : owner?.season, hit.simulation ?? hit.source]
     .filter(Boolean)
     .join(" · ");
+  return [heading, detail, source];
+}
+
+function row(corpus: SearchCorpus, hit: SearchHit): HTMLElement {
+  const [heading, detail, source] = textsOf(corpus, hit);
   return htmlElement(
     "li",
     {},
-    htmlElement("a", { href: urlOf(hit, sessions) }, heading),
+    htmlElement("a", { href: urlOf(hit, corpus.sessions) }, heading),
     htmlElement("p", {}, detail),
     htmlElement("p", { className: "site-meta" }, source),
   );

@@ -19,6 +19,7 @@ export { withMovedText } from "./season/moved-text";
 export { forAudience } from "./minutes/public-minutes";
 export {
   commentaryAsGuide,
+  deletedPassages,
   linesOfRemark,
   renderCommentary,
   withAddition,

@@ -5,7 +5,7 @@ import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
 import { runById, webviewFrame } from "../editor/drive";
 import { writeFiles } from "../editor/session";
-import { QUIET } from "../editor/settings";
+import { QUIET, READER_OPENS_PDFS } from "../editor/settings";
 import { step } from "../editor/step";
 import { START_MS } from "../editor/timeouts";
 import { line, printed } from "../pages/paper-parts";
@@ -13,7 +13,7 @@ import { useSession } from "./fixture";
 import { eventually, openSidebar, row } from "./panels";
 
 const session = useSession({
-  settings: { ...QUIET, "chat.disableAIFeatures": false },
+  settings: { ...QUIET, ...READER_OPENS_PDFS, "chat.disableAIFeatures": false },
   viewport: { width: 1138, height: 640 },
   files: { "island.pdf": printed },
 });
@@ -79,7 +79,7 @@ test("a question is answered by the editor's model, survives every failure, and 
       await pane.getByRole("alert").getByText(message).waitFor();
     }
     await shot("ask-failed");
-    expect([notes().includes("When is a lease no lock?"), notes().includes("Half an answer")]).toEqual([true, false]);
+    await eventually(notes).toMatch(/When is a lease no lock\?[^]*, unfinished\*\*\n>\n> Half an answer/);
   });
 
   await step("the answer is saved with its evidence, and no request held a note", async () => {
@@ -91,6 +91,7 @@ test("a question is answered by the editor's model, survives every failure, and 
     await pane.getByRole("figure", { name: "Figure 1" }).waitFor();
     await shot("ask-answered");
     await eventually(notes).toMatch(/Answer by Oracle \(a language model\)[^]*“a lease that has run out is no lock”/);
+    expect(notes()).not.toContain("Half an answer");
     expect(requests()).toContain("Figure 1 shows why");
     expect([notes().includes("Zqnote"), requests().includes("Zqnote")]).toEqual([true, false]);
   });

@@ -93,10 +93,14 @@ export function withMovedText(text: string, moved: string, placesFields = true):
     ...passage,
     at: passage.isField && (!placesFields || isRewritten(passage)) ? undefined : lineFor(passage, lines),
   }));
-  const result = lines.map((line): readonly string[] => [line]).concat([[]]);
-  for (const { at, replaces = [] } of placed)
-    if (at !== undefined && replaces.every((line, offset) => lines[at + offset] === line))
-      result.fill([], at, at + replaces.length);
+  const replaced = new Set(
+    placed.flatMap(({ at, replaces = [] }) =>
+      at !== undefined && replaces.every((line, offset) => lines[at + offset] === line)
+        ? replaces.map((_, offset) => at + offset)
+        : [],
+    ),
+  );
+  const result = lines.map((line, at): readonly string[] => (replaced.has(at) ? [] : [line]));
   for (const { at, lines: own } of placed.toReversed())
     if (at !== undefined) result[at] = [...own, ...(result[at] ?? [])];
   const lost = placed.flatMap(({ at, isField, lines: own }) =>

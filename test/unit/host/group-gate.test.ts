@@ -136,6 +136,8 @@ describe("the code", () => {
         "write-files",
       ]
         .map((name) => `site/${name}.ts`)
+        // Renames the editor's drafts, which have passed the gate.
+        .concat("host/node/disk/rename-over.ts")
         .toSorted(),
     );
     expect(filesMatching(/await writeOutputFolder\(/, "site", "cli", "host")).toEqual(["site/publish.ts"]);

@@ -58,7 +58,9 @@ export interface LabChallenge {
 }
 
 export interface LabPlay {
-  readonly firstMoves?: readonly ((at: PlayPosition, isAtRest: boolean) => Prompt | undefined)[] | undefined;
+  readonly firstMoves?:
+    | readonly ((at: PlayPosition, isAtRest: boolean, tried: readonly string[]) => Prompt | undefined)[]
+    | undefined;
   readonly challenges: readonly LabChallenge[];
   readonly from?: string | undefined;
   readonly settings?: readonly string[] | undefined;

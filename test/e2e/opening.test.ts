@@ -133,7 +133,10 @@ test.each(sample)("$name opens at the same screen from everywhere", async ({ com
     const reader = await inFront(page, number);
     await simulationBeside(reader).getByRole("heading", { name, exact: true, level: 2 }).first().waitFor();
     await simulationBeside(reader).locator("svg:has(text)").first().waitFor();
-    return simulationBeside(reader).locator(".lab-header [aria-current], .turn-suggestion, label").allTextContents();
+    return reader
+      .locator(".simulation-beside, .run-column")
+      .locator(".lab-header [aria-current], .turn-suggestion, label")
+      .allTextContents();
   };
   const launch = async (): Promise<readonly string[]> => {
     await runCommand(page, command);

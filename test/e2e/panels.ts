@@ -198,7 +198,7 @@ export async function yourTurn(lab: Frame): Promise<void> {
   await lab.locator(".player.turn").waitFor();
 }
 
-export const situation = (lab: Frame): Locator => outcome(lab).locator("[aria-live] > p");
+export const situation = (lab: Frame): Locator => outcome(lab).locator("[aria-live] > p").last();
 
 /** The hint or the verdict on the user's attempt, with its buttons. */
 export const outcome = (lab: Frame): Locator => lab.getByRole("region", { name: "Your attempt" });

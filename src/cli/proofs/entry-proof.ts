@@ -6,7 +6,7 @@ import { openingSeed, pictureDrawing } from "../../lab-kit/charts/study-drawing"
 import type { Lab } from "../../lab-kit/lab";
 import { moveLabel } from "../../lab-kit/moves/moves";
 import { promptAt } from "../../lab-kit/play/first-moves";
-import { startTurn } from "../../lab-kit/play/start";
+import { startLesson } from "../../lab-kit/play/start";
 import { suggestedMove } from "../../lab-kit/play/suggestion";
 import { clipOf } from "../../lab-kit/story/clip";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
@@ -26,15 +26,18 @@ const panelLabel = "First screen";
 
 /** The rest of a protocol's controls come and go with its state, so an entry may name only the main button. */
 function protocolScreen(lab: Lab, { scenario }: LabReference): FirstScreen {
-  if (scenario !== undefined || lab.play.challenges.length === 0) return { panels: [], controls: ["Play"] };
-  const turn = startTurn(lab);
+  if (scenario !== undefined) return { panels: [], controls: ["Play"] };
+  const turn = startLesson(lab);
   const move = suggestedMove(turn);
   const prompt = promptAt(turn);
   const label = prompt?.label ?? (move ? moveLabel(turn, move, lab.presenter) : "Play");
-  const buttons = prompt?.options?.length ? prompt.options : [label];
+  const buttons = prompt?.options.length ? prompt.options.map((option) => option.label) : [label];
   return {
     panels: clipPanels(clipOf(turn, turn.cursor, turn.cursor, { live: true }), panelLabel, "last"),
-    controls: buttons.map((button) => applyVocabulary(button, lab.presenter)),
+    // A simulation without challenges used to open on a story, and its entries name that story's button.
+    controls: [...buttons, ...(lab.play.challenges.length === 0 ? ["Play"] : [])].map((button) =>
+      applyVocabulary(button, lab.presenter),
+    ),
   };
 }
 

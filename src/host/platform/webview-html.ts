@@ -123,6 +123,9 @@ const commandLinksScript = `{
   }, true);
 }`;
 
+/** In a narrower window, a lesson has a card under its picture (`breakpoints.medium` in the page). */
+const articleWidthMin = 700;
+
 /** Holds back clicks, and the forward button's shortcut, until webview/platform/first-paint.ts repeats them. */
 const holdClicksScript = `{
   const copy = Object.assign(document.getElementById("first-paint"), { clicks: [] });
@@ -167,6 +170,11 @@ function scriptElements({ href, runs }: PageScript, { modules = [], nonce }: Web
   const passage = opensAt && (document.querySelector("[data-scene=" + CSS.escape(opensAt) + "]") ?? document.getElementById(opensAt));
   const entry = passage && passage.closest("details.entry");
   if (entry) entry.classList.add("is-visited", "is-running");
+  const article = document.querySelector("#first-paint .run-article");
+  if (entry && article && innerWidth >= ${articleWidthMin}) {
+    const column = Object.assign(document.createElement("div"), { className: "run-column first-paint" });
+    entry.appendChild(column).append(article);
+  }
   for (const block of document.querySelectorAll("${distantBlocks}")) block.classList.add("beyond-first-frame");
   for (let fold = entry; fold; fold = fold.parentElement.closest("details")) fold.open = true;
   if (passage) passage.closest(".guide-part")?.removeAttribute("hidden");

@@ -10,7 +10,7 @@ import { withClientReply } from "../checks/client-reply";
 import { valuesText } from "../settings";
 import type { Lab, LabProposal, ProtocolRule } from "../lab";
 import { replaySteps } from "../story/replay-steps";
-import { startingPoint } from "../play/start";
+import { startingPoint } from "../play/starting-point";
 import { replayRun } from "../runs/replay";
 import { type Attack, playSteps, violatedAt } from "./attack";
 import { type Design, flawsOf, gameSetup, missingRules, offIn, proposalsIn } from "./design";

@@ -79,7 +79,10 @@ function decisiveState(turn: Turn, other: ReplayedTurn, rule: string, wonAt: num
   );
   if (index >= 0) return index + 1;
   const winning = other.spans.findIndex(([, after]) => after >= wonAt);
-  return (cites(run, winning, rule) && endOfWait(run, winning)) || winning + 1 || cursor;
+  if (!cites(run, winning, rule)) return winning + 1 || cursor;
+  // A wait that ended just before the winning step has made that step too late.
+  const hasDelayed = run.steps.some((_, at) => at < winning && cites(run, at, rule) && endOfWait(run, at) === winning);
+  return hasDelayed ? winning : endOfWait(run, winning) || winning + 1;
 }
 
 /**
@@ -106,7 +109,9 @@ export function* findBlockingRule(turn: Turn): Generator<void, BlockingRule | un
     const isUnchanged = other.cursor === end.cursor && deepEqual(other.run.last, worldAt(end));
     if (isUnchanged && (nextStep(end) || !nextStep(other))) continue;
     const wonAt = yield* findWin(end, other);
-    if (wonAt !== undefined) return { rule, at: isImpossible ? decisiveState(end, other, rule, wonAt) : end.cursor };
+    if (wonAt === undefined) continue;
+    const decidedAt = decisiveState(end, other, rule, wonAt);
+    return { rule, at: isImpossible ? decidedAt : end.cursor, decidedAt };
   }
   return undefined;
 }

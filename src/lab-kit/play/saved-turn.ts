@@ -9,11 +9,16 @@ import { challengesIn, counterexampleChallengeOf } from "./challenges";
 
 export function saveTurn(turn: Turn): SavedTurn {
   const { from, challenge, length, wasShown } = turn;
-  const moves = movesOf({ ...turn, cursor: length }).map(({ before, cursor }) => [before, cursor] as const);
+  const made = movesOf({ ...turn, cursor: length });
+  const moves = made.map(({ before, cursor }) => [before, cursor] as const);
+  const options = made.flatMap(({ before, option }) => (option === undefined ? [] : [[before, option] as const]));
+  const deadEnds = turn.journal.flatMap((one) => (one.kind === "dead end" ? [[one.cursor, one.option] as const] : []));
   const route = challengeOf(turn)?.route?.map(({ step }) => step);
   return {
     from,
     moves,
+    ...(options.length > 0 && { options }),
+    ...(deadEnds.length > 0 && { deadEnds }),
     ...(challenge !== undefined && { challenge }),
     ...(route && { route }),
     ...(wasShown && { wasShown }),
@@ -40,6 +45,7 @@ export function restoreTurn(position: TurnStart, saved: SavedTurn): Turn {
   const { lab, scenario, run } = position;
   const challenge = challengesIn(lab, scenario).find(({ id }) => id === saved.challenge)?.id;
   const ends = new Map(saved.moves.filter(([before, after]) => before < after && after <= run.length));
+  const options = new Map(saved.options);
   let turn = beginTurn({ ...position, cursor: Math.min(saved.from, run.length) }, challenge);
   const routed = saved.route && challengeAlong(position, saved.route);
   if (routed) turn = { ...turn, challenge: routed.id, eligible: [routed] };
@@ -48,7 +54,11 @@ export function restoreTurn(position: TurnStart, saved: SavedTurn): Turn {
     if (end === undefined && cursor < run.length - JOURNAL_STEPS_MAX) continue;
     const actions = run.steps.slice(cursor, end ?? cursor).map(({ action }) => action);
     const before = { ...turn, cursor };
-    turn = extendTo(before, end ?? cursor + 1, moveOf(before, actions));
+    turn = extendTo(before, end ?? cursor + 1, moveOf(before, actions), options.get(cursor));
   }
-  return rewind({ ...turn, wasShown: saved.wasShown === true }, position.cursor);
+  const deadEnds = (saved.deadEnds ?? [])
+    .filter(([cursor]) => turn.from <= cursor && cursor <= turn.length)
+    .map(([cursor, option]) => ({ kind: "dead end", cursor, option }) as const);
+  const journal = [...turn.journal, ...deadEnds].toSorted((a, b) => a.cursor - b.cursor);
+  return rewind({ ...turn, journal, wasShown: saved.wasShown === true }, position.cursor);
 }

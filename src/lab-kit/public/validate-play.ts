@@ -10,6 +10,7 @@ import type {
   OutageVerdict,
   Outlook,
   Prompt,
+  PromptOption,
   WinReport,
 } from "../contract/contract";
 
@@ -52,14 +53,22 @@ export function validOutlook(outlook: Outlook | undefined): Outlook {
   return { ...outlook, offer: validMove(outlook.offer) };
 }
 
+function validOption(option: string | PromptOption): string | PromptOption {
+  if (typeof option === "string") return option;
+  const without: unknown = option?.without ?? [];
+  if (!isText(option?.label) || !Array.isArray(without) || !without.every(isText))
+    throw new Error("Each of a prompt's “options” must be a text or { label }, with any “without” as a list of rules.");
+  return { ...option, move: validMove(option.move) };
+}
+
 export function validPrompt(prompt: Prompt | false | undefined): Prompt | undefined {
   if (!prompt) return undefined;
   if (![prompt.title, prompt.text, prompt.label ?? ""].every(isText))
     throw new Error("A step of “firstMoves” must return { title, text } or undefined.");
   const { options = [], answer = "" } = prompt;
-  if (!Array.isArray(options) || ![...options, answer].every(isText))
-    throw new Error("In a step of “firstMoves”, “options” must be a list of texts, and “answer” a text.");
-  return { ...prompt, move: validMove(prompt.move) };
+  if (!Array.isArray(options) || !isText(answer))
+    throw new Error("In a step of “firstMoves”, “options” must be a list, and “answer” a text.");
+  return { ...prompt, move: validMove(prompt.move), ...(prompt.options && { options: options.map(validOption) }) };
 }
 
 export function validOutageVerdict(verdict: OutageVerdict | false | undefined): OutageVerdict | undefined {

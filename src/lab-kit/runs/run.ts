@@ -20,6 +20,10 @@ export interface SavedTurn {
   readonly from: number;
   /** The number of steps before and after each of the user's moves. */
   readonly moves: readonly (readonly [number, number])[];
+  /** The lesson's options that made some of those moves, each with the number of steps before it. */
+  readonly options?: readonly (readonly [number, string])[] | undefined;
+  /** The options that were played out and taken back, in the same form. */
+  readonly deadEnds?: readonly (readonly [number, string])[] | undefined;
   readonly challenge?: string | undefined;
   /** The steps of the counterexample that sets the challenge, if the simulation does not define it. */
   readonly route?: readonly TimedStep[] | undefined;

@@ -10,7 +10,7 @@ const nextTask = (): Promise<void> => new Promise((resolve) => setTimeout(resolv
 
 /** Removing a pressed button would lose its click, and moving the text would end a drag. */
 export async function untilReleased(): Promise<void> {
-  while (document.querySelector("#first-paint:active")) await nextTask();
+  while (document.querySelector("#first-paint:active, .first-paint:active")) await nextTask();
 }
 
 /** Call this once the live page has its data. Keeps the focus, and repeats the clicks that were held back. */
@@ -21,6 +21,8 @@ export async function takeOver(): Promise<void> {
   await untilReleased();
   const focused = document.activeElement;
   copy.remove();
+  // A lesson's first words were moved from the copy into the text.
+  document.querySelector(".run-column.first-paint")?.remove();
   if (focused && !focused.isConnected) liveControl(focused)?.focus();
   // Someone who clicks again, because nothing has happened yet, means it only once.
   const clicks = (copy.clicks ?? []).filter((click, at, all) => controlOf(click) !== controlOf(all[at + 1]));

@@ -16,13 +16,12 @@ export interface Achievements {
   readonly hasInvented: boolean;
 }
 
-/** A simulation without goals has no acts. None is current in a story, and the first is after a takeover. */
+/** A simulation without goals has only its lesson. No act is current in a story, and the first is after a takeover. */
 export function actsOf(state: PlayerState, { hasFinishedLesson, records, hasInvented }: Achievements): readonly Act[] {
   const turn = isInventing(state) ? undefined : turnIn(state);
   const isFreePlay = turn !== undefined && turn.challenge === undefined;
   const isInLesson = isFreePlay && !isOutsideLesson(turn);
   const [firstGoal] = listedChallenges(state.lab);
-  if (!firstGoal) return [];
   const openGoal = nextGoal(state.lab, records);
   // The turn that “Invent it” interrupted is resumed rather than restarted.
   const waiting = isInventing(state) ? turnIn(state) : undefined;
@@ -33,15 +32,19 @@ export function actsOf(state: PlayerState, { hasFinishedLesson, records, hasInve
       title: "Make it work",
       isCurrent: isFreePlay,
       isDetour: isFreePlay && !isInLesson,
-      isDone: hasFinishedLesson && !isFreePlay,
+      isDone: hasFinishedLesson,
       begin: (prev) => (isWaiting(false) ? prev : beginFreePlay(prev)),
     },
-    {
-      title: "Break it",
-      isCurrent: turn?.challenge !== undefined,
-      isDone: !openGoal,
-      begin: (prev) => (isWaiting(true) ? prev : beginChallenge(prev, (openGoal ?? firstGoal).id)),
-    },
+    ...(firstGoal
+      ? [
+          {
+            title: "Break it",
+            isCurrent: turn?.challenge !== undefined,
+            isDone: !openGoal,
+            begin: (prev: PlayerState) => (isWaiting(true) ? prev : beginChallenge(prev, (openGoal ?? firstGoal).id)),
+          },
+        ]
+      : []),
     ...(state.lab.invention
       ? [{ title: "Invent it", isCurrent: isInventing(state), isDone: hasInvented, begin: beginInventing }]
       : []),

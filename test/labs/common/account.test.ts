@@ -105,7 +105,9 @@ describe.each(testedLabs.map((lab) => [lab.id, lab] as const))("the account of %
   });
 
   it.skipIf(lab.play.manual)("follows the suggested request to a rest with nothing wrong", () => {
-    const start = startTurn(lab);
+    let start = startTurn(lab);
+    // A lesson may begin with a fault.
+    if (suggestedMove(start)?.kind === "crash") start = act(start, suggestedMove(start)!);
     const end = settle(act(start, suggestedMove(start)!));
     const effects = accountOf(end, lab.presenter).filter(({ kind }) => kind !== "move");
     expect([isCutShort(end), ["bad", "warning"].includes(outlookOf(end).tone ?? "")]).toEqual([false, false]);

@@ -54,17 +54,18 @@ const outcome = (state: TurnState) => outcomeOf(state, state.lab.presenter);
 
 function playOn(from: TurnState): TurnState {
   let state = from;
-  for (let count = 0; count < 80 && isPlaying(state) && !isAtRest(state.mode.turn); count++)
+  for (let count = 0; count < 200 && isPlaying(state) && !isAtRest(state.mode.turn); count++)
     state = update(state, { kind: "due", turn: state.mode.turn });
   return state;
 }
 
 const make = (from: TurnState, move: Move): TurnState => playOn(update(from, { kind: "move", move }));
 
-/** Presses the main button for as long as it makes a move, up to `limit` times. */
-function follow(state: TurnState, limit = 6): TurnState {
-  const event = outcome(state).offers.find(({ isMain }) => isMain)?.event;
-  return event?.kind === "move" && limit > 0 ? follow(make(state, event.move), limit - 1) : state;
+/** Presses the main button up to `limit` times, while it stays in the lesson. Of several options, takes the last. */
+function follow(state: TurnState, limit = 20): TurnState {
+  const event = outcome(state).offers.findLast(({ isMain }) => isMain)?.event;
+  const goesOn = (event?.kind === "move" || event?.kind === "leave dead end") && limit > 0;
+  return goesOn ? follow(playOn(update(state, event)), limit - 1) : state;
 }
 
 const traceOf = <T extends Types>({ run, cursor }: Turn): Trace<T> =>
@@ -76,10 +77,10 @@ const sentIn = <T extends Types>({ steps }: Trace<T>) => steps.flatMap(({ sent }
 const ideas: readonly (readonly [string, RegExp, (turn: Turn, ...groups: string[]) => boolean])[] = [
   [
     "paxos",
-    /(\w+) wanted (\w+), but proposed (\w+)/,
+    /(\w+) (?:wanted (\w+), but )?proposed (\w+)/,
     (turn, leader, wish, value) => {
       const { asked, begun } = traceOf<Synod>(turn).stateOf(leader).chronicle;
-      return wish !== value && asked.includes(wish) && begun.some(({ decree }) => decree === value);
+      return wish !== value && (!wish || asked.includes(wish)) && begun.some(({ decree }) => decree === value);
     },
   ],
   [
@@ -109,7 +110,7 @@ const ideas: readonly (readonly [string, RegExp, (turn: Turn, ...groups: string[
   ],
   [
     "clocks",
-    /(P\d) went from (\d+) to (\d+), past every event/,
+    /(P\d) went from (\d+) to (\d+)\. The arrival has two causes/,
     (turn, process, before, after) => {
       const step = traceOf<ClocksTypes>(turn).steps.at(-1)!;
       const clocks = [step.previous, step].map((world) => findProcess(world, process)!.clock);
@@ -120,11 +121,11 @@ const ideas: readonly (readonly [string, RegExp, (turn: Turn, ...groups: string[
   ],
   [
     "spanner",
-    /ended past (\d+), so Ben's write got (\d+).*never spoke/,
-    (turn, ann, ben) => {
-      const trace = traceOf<SpannerTypes>(turn);
-      const stamps = ["A1", "B1"].map((id) => trace.stateOf(id).log.entries.at(-1)!.at);
-      return stamps.join() === `${ann},${ben}` && Number(ann) < Number(ben) && sentIn(trace).length === 0;
+    /B1's clock was right.* all (\d+) ms of its range/,
+    (turn, wait) => {
+      const { steps } = traceOf<SpannerTypes>(turn);
+      const began = steps.findLast(({ request }) => request)!.at;
+      return Math.round(steps.at(-1)!.at - began) === Number(wait) && sentIn(traceOf<SpannerTypes>(turn)).length === 0;
     },
   ],
   [
@@ -136,16 +137,17 @@ const ideas: readonly (readonly [string, RegExp, (turn: Turn, ...groups: string[
   ],
   [
     "f4",
-    /Any ten blocks rebuild.*Four of the fourteen/,
+    /Two other datacentres give the photo back.*2\.1 times/,
     (turn) => {
       const { data, parity } = turn.setup.parameters;
-      const { last } = routerIn(traceOf<F4Types>(turn))!.disk;
-      return data === 10 && parity === 4 && last?.blocks === 10 && last.why === "";
+      const trace = traceOf<F4Types>(turn);
+      const usedXor = trace.steps.some((step) => routerIn(step)?.memory?.around);
+      return data === 10 && parity === 4 && usedXor && routerIn(trace)!.disk.last?.why === "";
     },
   ],
   [
     "grpc",
-    /Sent twice, charged once/,
+    /One retry suits both failures/,
     (turn) => {
       const trace = traceOf<GrpcTypes>(turn);
       const ids = sentIn(trace).flatMap(({ message }) =>
@@ -380,14 +382,12 @@ it("has an idea for each protocol that Summer 2021 lists or links to", () => {
 
 describe.each(
   testedRows([
-    ["paxos", "Tea"],
     ["f4", "10 blocks"],
-    ["clocks", "4"],
-    ["spanner", "Above 108"],
-    ["grpc", "€42"],
+    ["raft", "Yes"],
+    ["one-copy", "Yes"],
     ["rollout", "It stays"],
   ]),
-)("the question in %s's lesson", (id, answer) => {
+)("the first question in %s's lesson", (id, answer) => {
   const optionsIn = (state: TurnState) => outcome(state).offers.filter(({ isOption }) => isOption);
   const asking = (): TurnState =>
     [0, 1, 2, 3].map((moves) => follow(open(id), moves)).find((state) => optionsIn(state).length > 0)!;
@@ -415,7 +415,7 @@ describe.each(
     const undone = update(pick(asking(), answer), { kind: "undo" });
     expect(outcome(undone).text).toBe(outcome(asking()).text);
     const end = make(undone, promptAt(undone.mode.turn)!.move!);
-    expect([showsIdea(end.mode.turn), outcome(end).text]).toEqual([true, promptAt(end.mode.turn)!.text]);
+    expect(outcome(end).text).toBe(promptAt(end.mode.turn)!.text);
   });
 
   it("lists the answer among its options, wherever the user's own moves have led", () => {
@@ -428,18 +428,14 @@ describe.each(
   });
 });
 
-/** The rule that each lesson's moral credits. */
+/** The rule that each short lesson's moral credits. The longer ones play the run without it (see `lessons.test.ts`). */
 const causes: readonly (readonly [string, string])[] = [
-  ["paxos", "B3"],
   ["snapshots", "underWay"],
   ["chain-replication", "missing"],
   ["chord", "list"],
   ["epaxos", "union"],
-  ["clocks", "IR2"],
-  ["spanner", "wait"],
   ["anti-entropy", "push"],
   ["f4", "anyTen"],
-  ["grpc", "number"],
   ["mapreduce", "redoMaps"],
   ["memcache", "leases"],
   ["cops", "depCheck"],
@@ -455,7 +451,8 @@ describe.each(testedRows(causes))("the moral of %s", (id, rule) => {
     const lastCard = state.lab.play.firstMoves!.at(-1)!;
     for (let count = 0; count < 200; count++) {
       const { turn } = state.mode;
-      if (turn.cursor >= turn.replay!.to && lastCard(turn, isAtRest(turn))) return turn.run.violations().length === 0;
+      if (turn.cursor >= turn.replay!.to && lastCard(turn, isAtRest(turn), []))
+        return turn.run.violations().length === 0;
       state = update(state, { kind: "step" });
     }
     return false;
@@ -487,18 +484,18 @@ it("keeps the idea of logical clocks after a further tick", () => {
 describe.each(testedRows(ideas))("%s", (id, pattern, holds) => {
   function expectIdea(state: TurnState): void {
     const { title, text, tone } = outcome(state);
-    const words = `${title}. ${text}`;
+    const words = `${title}. ${text.replaceAll("\n\n", " ")}`;
     expect(words).toMatch(pattern);
     expect([tone, holds(state.mode.turn, ...pattern.exec(words)!.slice(1))], words).toEqual(["won", true]);
   }
 
-  it("reaches its idea in two to four moves, and is not done before", () => {
+  it("reaches its idea within a dozen moves, and is not done before", () => {
     const end = follow(open(id));
     const { length } = movesOf(end.mode.turn);
     expectIdea(end);
-    // Paxos takes its two phases one at a time.
-    expect(id === "paxos" ? [4] : [2, 3]).toContain(length);
-    expect([length - 1, length].map((moves) => showsIdea(follow(open(id), moves).mode.turn))).toEqual([false, true]);
+    expect(length).toBeGreaterThan(1);
+    expect(length).toBeLessThanOrEqual(12);
+    expect([follow(open(id), length - 1), end].map(({ mode }) => showsIdea(mode.turn))).toEqual([false, true]);
   });
 
   it("leads on to the idea, or back to the start, after a move of the user's own", () => {

@@ -239,11 +239,15 @@ const drawnEnd = ({ clip }: StagedAttack): string =>
     ),
   ).replaceAll("\u00a0", " ");
 
-it.runIf(isTested("spanner"))("Ben's timestamp is the end of the interval that is drawn for it", () => {
+it.runIf(isTested("spanner"))("Ben's timestamp is the end of his drawn interval, rounded up", () => {
   const lab = findLab("spanner")!;
   const { attack } = checkerOf(lab, statesMax)(newGame);
   const drawn = drawnEnd(showTrial(lab, attack!, [], repairsIn(lab, ["wait"])[0]!));
-  expect(drawn).toMatch(new RegExp(`\\d( to |–)${/Ben gets (\d+)/.exec(drawn)![1]}"`));
+  const ranges = [...drawn.matchAll(/([\d.]+)(?: to |–)([\d.]+)"/g)].map(
+    ([, from, to]) => [Number(from), Number(to)] as const,
+  );
+  expect(ranges.map(([, to]) => Math.ceil(to))).toContain(Number(/Ben gets (\d+)/.exec(drawn)![1]));
+  expect(new Set(ranges.map(([from, to]) => (to - from).toFixed(1))).size, "the ranges' widths").toBe(1);
 });
 
 it.runIf(isTested("paxos"))("a leader that decides alone is not said to ask who has voted", () => {

@@ -67,11 +67,8 @@ describe("a callout", () => {
 
   it("does not announce Paxos's choice in the column of a server that has not heard of it", () => {
     let turn = act(start("paxos"), promptAt(start("paxos"))!.move!);
-    for (let steps = 0; steps < 100 && !promptAt(turn)?.label?.startsWith("Lose the message"); steps++)
-      turn = advance(turn);
-    expect(promptAt(turn)?.label).toMatch(/^Lose the message/);
-    expect([turn, follow(turn)].map((one) => layoutOf(one).diagram.hasCallout)).toEqual([false, false]);
-    expect(wordsOf(follow(turn))).toContain("tea is chosen");
+    for (let steps = 0; steps < 100 && !wordsOf(turn).includes("tea is chosen"); steps++) turn = advance(turn);
+    expect([wordsOf(turn).includes("tea is chosen"), layoutOf(turn).diagram.hasCallout]).toEqual([true, false]);
   });
 });
 

@@ -51,8 +51,8 @@ test("timestamps are said to sort events, and not to replicate them", () => {
   );
 });
 
-test("a promise that comes too late to count stays in the picture", () => {
-  expect(labelsOf("paxos", "one-leader")).toContain("reply 1 Oslo Rome: promises | too late to count");
+test("a promise that is not needed stays in the picture", () => {
+  expect(labelsOf("paxos", "one-leader")).toContain("reply 1 Oslo Rome: promises | not needed");
 });
 
 test("a leader that has promised a higher ballot refuses its own proposal", () => {

@@ -29,6 +29,8 @@ function journalLine(turn: Turn, entry: JournalEntry): string {
       return `${entry.before} > ${moveLabel({ ...turn, cursor: entry.before }, entry.move)}`;
     case "situation":
       return `${entry.cursor}   ${entry.outlook.headline} ${entry.outlook.detail ?? ""}`;
+    case "dead end":
+      return `${entry.cursor} ✗ ${entry.option}`;
     case "goal":
       return `${entry.cursor} ✓ ${entry.id}`;
   }

@@ -2,7 +2,8 @@
 import type { ParameterValue } from "../../../src/kernel/model";
 import type { Lab, Parameter } from "../../../src/lab-kit/lab";
 import { allMoves, playSettings } from "../../../src/lab-kit/moves/offers";
-import { startingPoint, startTurn, takeOver } from "../../../src/lab-kit/play/start";
+import { startTurn, takeOver } from "../../../src/lab-kit/play/start";
+import { startingPoint } from "../../../src/lab-kit/play/starting-point";
 import { act, advance, isAtRest, outlookOf, type Turn } from "../../../src/lab-kit/play/turn";
 import type { Move } from "../../../src/lab-kit/contract/contract";
 import { replayRun } from "../../../src/lab-kit/runs/replay";

@@ -37,7 +37,6 @@ test("what was won in a simulation's own tab, also in version 0.8, is ticked bes
   await window.openSession("s2");
   const beside = await openRaft(window);
   await simulationBeside(beside).getByRole("button", { name: "Break it" }).click();
-  await listGoals(beside);
   await eventually(() => wonGoals(beside)).toEqual(["Get two leaders at onceIt took 2 moves."]);
   expect(await beside.getByRole("button", { name: "Invent it (done)" }).count()).toBe(1);
 });
@@ -49,7 +48,6 @@ test("a goal that is won beside the text is ticked in the simulation's own tab",
   await beside.getByRole("button", { name: "Break it" }).click();
   for (const link of ["Link S1–S2", "Link S1–S3"]) await beside.getByRole("button", { name: link }).press("Enter");
   await beside.getByRole("button", { name: "Next goal" }).click();
-  await listGoals(beside);
   await eventually(() => wonGoals(beside)).toHaveLength(1);
   const won = await wonGoals(beside);
   await editor.settled();

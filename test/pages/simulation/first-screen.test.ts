@@ -31,23 +31,23 @@ async function runCommand(lab: string) {
   await page.emulateMedia({ reducedMotion: "reduce" });
   await wear(page, "Dark Modern");
   await page.locator("#first-paint").waitFor({ state: "detached" });
-  await page.locator(".simulation-beside .turn-suggestion").waitFor();
+  await page.locator(".run-column .turn-suggestion").waitFor();
   await editor.settled();
-  return { page, pane: simulationBeside(page) };
+  return { page, pane: simulationBeside(page), article: page.locator(".run-column") };
 }
 
 const tools = ["Runs", "Rules", "Write a value"];
 const transport = ["Position in the run", "Undo", "Start over"];
 
 test("Raft's first screen has few controls, and the lesson adds the others as it goes", async () => {
-  const { page, pane } = await runCommand("raft");
+  const { page, pane, article } = await runCommand("raft");
   await takePicture(page, "first-screen");
   const first = await controlsOn(page);
   expect(first.length, first.join(", ")).toBeLessThanOrEqual(CONTROLS_MAX);
   expect(first).toEqual(expect.arrayContaining(["Make it work", "Break it", "Invent it", "Write x=2", "Close"]));
   const picture = await pane.locator(".pictures").boundingBox();
 
-  await page.locator(".control-name", { hasText: "Write x=2" }).click();
+  await article.getByRole("button", { name: "Write x=2" }).click();
   await pane.getByRole("button", { name: "Undo" }).waitFor();
   await takePicture(page, "first-move");
   const second = await controlsOn(page);
@@ -55,10 +55,12 @@ test("Raft's first screen has few controls, and the lesson adds the others as it
   expect(second.filter((name) => tools.includes(name))).toEqual([]);
   expect(await pane.locator(".pictures").boundingBox()).toEqual(picture);
 
-  const main = pane.locator(".turn-suggestion.primary:not(:text('Play on'))");
+  const main = article.locator(".turn-suggestion:not(:text('Play on'))").last();
   while ((await main.textContent()) !== "Now break it") {
     expect((await controlsOn(page)).filter((name) => tools.includes(name))).toEqual([]);
+    const passages = await article.locator(".lesson-passage").count();
     await main.click();
+    await article.locator(".lesson-passage").nth(passages).waitFor();
   }
   expect(await controlsOn(page)).toEqual(expect.arrayContaining(tools));
 });
@@ -81,7 +83,7 @@ test.each([
   ["kafka", "Produce a message"],
   ["f4", "Read the photo"],
 ])("%s has one button for its first move", async (lab, move) => {
-  const { pane } = await runCommand(lab);
-  expect(await pane.getByRole("button", { name: move }).count()).toBe(1);
+  const { page, pane } = await runCommand(lab);
+  expect(await page.getByRole("button", { name: move }).count()).toBe(1);
   expect(await pane.locator(".request-row button, .turn-prompt").count()).toBe(0);
 });

@@ -12,8 +12,9 @@ export async function paneFaults(): Promise<readonly string[]> {
   const report = (one: Element, fault: string): void =>
     void faults.push(`“${one.ariaLabel ?? one.textContent.slice(0, 40)}” (${one.className}) ${fault}`);
 
-  // A table of results may be longer than any pane.
-  for (const one of all("html, body, #page, #page :not(svg *, textarea, .study-lead, .study-lead *)")) {
+  // A table of results may be longer than any pane, and so may a lesson's paragraphs, whose buttons stay in view.
+  const mayScroll = "svg *, textarea, .study-lead, .study-lead *, .outcome.is-guided > [aria-live]";
+  for (const one of all(`html, body, #page, #page :not(${mayScroll})`)) {
     const scrolls = one === document.documentElement || /auto|scroll/.test(getComputedStyle(one).overflow);
     if (scrolls && (one.scrollHeight > one.clientHeight || one.scrollWidth > one.clientWidth))
       report(one, `scrolls by ${one.scrollWidth - one.clientWidth}×${one.scrollHeight - one.clientHeight}`);

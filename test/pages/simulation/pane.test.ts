@@ -6,10 +6,11 @@ import { groupFindings, withoutParts } from "../../../src/lab-kit/charts/study-p
 import { framesOf } from "../../../src/lab-kit/charts/study-picture";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { listedChallenges } from "../../../src/lab-kit/play/challenges";
+import { choose, isDeadEnd, leaveDeadEnd } from "../../../src/lab-kit/play/choices";
 import { promptAt, showsIdea } from "../../../src/lab-kit/play/first-moves";
 import { saveTurn } from "../../../src/lab-kit/play/saved-turn";
 import { demonstrate, startDemonstration } from "../../../src/lab-kit/play/show-me";
-import { startTurn } from "../../../src/lab-kit/play/start";
+import { startLesson } from "../../../src/lab-kit/play/start";
 import { act, advance, type Turn } from "../../../src/lab-kit/play/turn";
 import { plainText } from "../../../src/views/draw/rich-text";
 import { labTarget } from "../../../src/wire/run";
@@ -48,16 +49,19 @@ const playerOf = (title: string): Locator => lab.page.locator(`.player[aria-labe
 const expectLegible = async (moment: string): Promise<void> =>
   expect.soft(await lab.page.evaluate(smallText, undefined), moment).toEqual([]);
 
-/** Returns the end of “Make it work”, if the simulation has first moves, and the win of each goal. */
+/** Returns the end of “Make it work”, and the win of each goal. */
 function endingsOf(one: Lab): readonly Turn[] {
-  let led = startTurn(one);
+  let led = startLesson(one);
   for (let step = 0; step < 1000 && !showsIdea(led); step++) {
-    const move = promptAt(led)?.move;
-    led = move ? act(led, move) : advance(led);
+    const prompt = promptAt(led);
+    const option = prompt?.options.at(-1);
+    if (isDeadEnd(prompt)) led = leaveDeadEnd(led);
+    else if (option) led = choose(led, option);
+    else led = prompt?.move ? act(led, prompt.move) : advance(led);
   }
   const goals = listedChallenges(one).filter(({ property }) => property === undefined);
   const wins = goals.map(({ id }) => ({ ...demonstrate(startDemonstration(one, id)), wasShown: false }));
-  return one.play.firstMoves ? [led, ...wins] : wins;
+  return [led, ...wins];
 }
 
 describe.each([

@@ -656,6 +656,19 @@ test("taking the controls leaves the text in place while the agenda is still in 
   expect(Math.abs((await opening.boundingBox())!.y - y)).toBeLessThan(60);
 });
 
+test("on a phone, the card of a run that is taken over keeps its buttons in view", async () => {
+  const { page } = await open("guides/classics/raft.html", phone);
+  await page.locator(".session-notes").waitFor({ state: "attached" });
+  await readAt(page.getByText("Drag S1"), 0.1);
+  await takeControls(page);
+  const card = simulationBeside(page).locator(".player-card");
+  await card.getByRole("heading", { name: "Your move" }).waitFor();
+  await takePicture(page, "site-phone-your-move");
+  const buttons = (await card.locator(".outcome-offers").boundingBox())!;
+  const controls = (await simulationBeside(page).locator(".controls").boundingBox())!;
+  expect(buttons.y + buttons.height).toBeLessThanOrEqual(controls.y);
+});
+
 test("on a phone, a tap cuts the line under it, the rules open in sight, and no repair is clipped", async () => {
   const { page } = await open("simulations/raft.html", phone);
   await page.getByRole("button", { name: "Break it" }).tap();

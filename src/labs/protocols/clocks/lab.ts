@@ -5,6 +5,7 @@ import { ending } from "./ending";
 import { measures } from "./measures";
 import { presenter, relationLayers, vocabularies } from "./narration";
 import { picture } from "./picture";
+import { firstMoves } from "./lesson";
 import { play, situation } from "./play";
 import { assumptions, projectNode, updateHistory } from "./properties";
 import { handlers } from "./protocol";
@@ -133,7 +134,7 @@ export default protocol<ClocksTypes>({
   picture,
   situation,
   ending,
-  play,
+  play: { ...play, firstMoves },
   featured: ["space-time", "three-ask", "telephone", "one-silent", "telephone-by-hand"],
   layers: relationLayers,
 });

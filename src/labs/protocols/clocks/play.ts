@@ -2,7 +2,6 @@
 import {
   allRulesOn,
   describeObstacles,
-  type FirstMoves,
   type FreePlay,
   joinList,
   type Move,
@@ -32,7 +31,7 @@ import { markOf } from "./plotted-events";
 type ClocksView = PlayView<ClocksTypes>;
 
 /** Returns the last two events among the steps, latest first. */
-function latestEvents(steps: ClocksView["steps"], nodes: readonly NodeId[]): readonly ClocksEvent[] {
+export function latestEvents(steps: ClocksView["steps"], nodes: readonly NodeId[]): readonly ClocksEvent[] {
   const isEvent = (step: ClocksView["steps"][number]): boolean => eventAt(step, nodes) !== undefined;
   const last = steps.findLast(isEvent);
   return [last, steps.findLast((step) => step !== last && isEvent(step))].flatMap(
@@ -130,7 +129,7 @@ export const situation = (view: ClocksView): Outlook<Request> =>
 /** A limit of 0 leaves a feature out of the scenario, so it stays. */
 const lifted = (limit: number): number => (limit > 0 ? 999 : 0);
 
-const send = (from: NodeId, to: NodeId): Move<Request> => requestMove(from, { type: "write", to });
+export const send = (from: NodeId, to: NodeId): Move<Request> => requestMove(from, { type: "write", to });
 const relay = [send("P0", "P1"), send("P1", "P2"), send("P2", "P0")];
 
 function commandOf(node: NodeId, request: Request): string {
@@ -169,52 +168,6 @@ function describeLockout(view: ClocksView): WinReport {
   };
 }
 
-/** Returns the latest receipt of a message, with the message's timestamp and the clock before it. */
-function latestReceipt({ steps, nodes }: ClocksView) {
-  const [event] = latestEvents(
-    steps.filter(({ kind }) => kind === "deliver"),
-    nodes,
-  );
-  const step = event && steps[event.step];
-  const message = event?.received?.message;
-  if (!event || !step || !message || message.type === "call") return undefined;
-  const node = `P${event.stamp.process}`;
-  return { ...event, node, sentAt: message.clock, before: findProcess(step.previous, node)?.clock ?? 0 };
-}
-
-const firstMoves: FirstMoves<ClocksTypes> = [
-  ({ inFlight }) =>
-    inFlight.length === 0 && {
-      title: "Three laptops, one album and no clock",
-      text: "P0 makes the album private and tells P1, who has a photo that the boss must not see. Each laptop just counts its own events, and a message carries its sender's count.",
-      move: send("P0", "P1"),
-    },
-  (view) => {
-    const receipt = latestReceipt(view);
-    const outsider = view.nodes.find((_, process) => receipt?.past[process] === 0);
-    if (!receipt || outsider === undefined || view.arriving.length > 0) return undefined;
-    const [own = 0, sender = 0] = [outsider, receipt.node].map((id) => findProcess(view, id)?.clock);
-    const latest = Math.max(own, sender + 1);
-    return {
-      title: `Sent at ${receipt.sentAt}, received at ${receipt.stamp.clock}`,
-      text: `A receiver counts past the number on the message, and sending is an event too. Now ${receipt.node} sends the photo to ${outsider}, whose counter shows ${own}. What will it show on arrival?`,
-      move: send(receipt.node, outsider),
-      options: [...new Set([own + 1, latest, latest + 1])].toSorted((a, b) => a - b).map(String),
-    };
-  },
-  (view) => {
-    const receipt = latestReceipt(view);
-    return (
-      receipt?.past.every((count) => count > 0) &&
-      view.arriving.length === 0 && {
-        title: "A cause always has the smaller number",
-        text: `${receipt.node} went from ${receipt.before} to ${receipt.stamp.clock}, past every event that could have affected it. So sorting by number never puts an effect before its cause.`,
-        answer: String(receipt.stamp.clock),
-      }
-    );
-  },
-];
-
 export const play: FreePlay<ClocksTypes> = {
   from: "relay#0",
   values: ({ nodes, settings: { events, requests, calls } }) => ({
@@ -231,7 +184,6 @@ export const play: FreePlay<ClocksTypes> = {
       : ["crash", "isolate", "cut", "pause", "delay", ...(rules.arrival ? [] : (["drop"] as const))],
   alwaysConnected: [telephone],
   label: (move) => (move.kind === "request" ? commandOf(move.node, move.request) : undefined),
-  firstMoves,
   challenges: {
     laterSmaller: {
       title: "Give a later event a smaller timestamp",

@@ -91,7 +91,7 @@ export function describeConsistency(state: State): string {
 /** Local reads give up linearizability, and readers who also move give up sequential consistency. */
 export const assumptions: Required<Definition<OneCopyTypes>>["assumptions"] = ({ settings }) => ({
   primary: settings.reads === "local" && {
-    that: "every read asks the primary",
+    that: "every read checks with London",
     excludes: ["request"],
     when: ({ request }) => request?.type === "read",
     invariants: ["linearizable"],

@@ -169,7 +169,7 @@ export function phaseRows(attempt: Attempt | undefined, isFault: boolean, view: 
   ];
 }
 
-/** A reply is a promise and the priest's last vote. One that comes too late to count is faint. */
+/** A reply is a promise and the priest's last vote. One that the president no longer needs is faint, but binds. */
 function replyCell(attempt: Attempt, priest: NodeId, { rules, stateOf }: View<Synod>): CellMark | false {
   const { president, wish, replies, heard, ballot } = attempt;
   const id = `reply ${attempt.id} ${priest}`;
@@ -197,7 +197,7 @@ function replyCell(attempt: Attempt, priest: NodeId, { rules, stateOf }: View<Sy
     short: "✓",
     state: "empty",
   } as const;
-  if (ballot && !heard.includes(priest)) return draw.cell(id, { ...reply, detail: "too late to count", faint: true });
+  if (ballot && !heard.includes(priest)) return draw.cell(id, { ...reply, detail: "not needed", faint: true });
   // A vote appears once the president has heard of it.
   if (!heard.includes(priest)) return draw.cell(id, reply);
   return vote

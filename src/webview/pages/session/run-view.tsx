@@ -9,6 +9,9 @@ import { withStoredRun } from "../../pane/stored-runs";
 import { guessStore } from "../../session/discussion/guesses";
 import { createStore, type ReadableStore, useStore } from "../../platform/store";
 import { describeProblem } from "../../player/code/user-code";
+import { TextColumn } from "../../player/frame/text-column";
+import { breakpoints } from "../../ui/breakpoints";
+import { useMediaQuery } from "../../ui/use-media-query";
 import { announceFailure } from "../../ui/status";
 import { type Actions, createActions } from "../simulation/actions";
 import { type PageProps, SimulationPage } from "../simulation/simulation-page";
@@ -29,6 +32,8 @@ export interface RunProps {
   readonly session: Pick<SessionActions, "call" | "editor" | "pane" | "updateProgress">;
   readonly progress: PathProgress;
   readonly userLabEvents: ReadableStore<UserLabEvent | undefined>;
+  /** Whether the guide is the part on screen, so that the run may write into its entry. */
+  readonly isBesideGuide?: boolean;
   /** See `paneHost`. */
   readonly isPublic: boolean;
   /** Scrolls to a place such as "§2.3". Undefined unless the simulation's paper is on screen. */
@@ -37,6 +42,18 @@ export interface RunProps {
 
 /** Key it by the run's id. */
 export function RunView(props: RunProps): JSX.Element {
+  const { pane } = props.session;
+  const column = useStore(pane.column);
+  const { isWide } = useStore(pane.store);
+  const hasText = useMediaQuery(`(width >= ${breakpoints.medium}px)`) && props.isBesideGuide && !isWide;
+  return (
+    <TextColumn.Provider value={hasText ? column : undefined}>
+      <Run {...props} />
+    </TextColumn.Provider>
+  );
+}
+
+function Run(props: RunProps): JSX.Element {
   const { run, session, progress, userLabEvents, showCited } = props;
   const { pane, updateProgress } = session;
   const { lab, casts } = run.target;

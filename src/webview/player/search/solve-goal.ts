@@ -1,7 +1,9 @@
-// Asks the checker whether a scenario's goal can be reached, and shows the run that reaches it.
+// Asks the checker whether a goal can be reached, and shows the run that reaches it.
 import { formatCount } from "../../../base/text";
 import type { SafetyResult } from "../../../lab-kit/checks/ablation";
 import type { ScenarioGoal } from "../../../lab-kit/lab";
+import { challengeOf } from "../../../lab-kit/play/turn";
+import { turnIn } from "../state/player-state";
 import type { PlayerAccess } from "./break-rule";
 import {
   describeSearchEffort,
@@ -13,7 +15,7 @@ import {
 
 export const pathToGoal = (
   { violations, witnesses }: SafetyResult,
-  { property }: ScenarioGoal,
+  { property }: Pick<ScenarioGoal, "property">,
 ): SafetyResult["violations"][number]["path"] | undefined =>
   [...violations, ...witnesses].find((found) => found.property === property)?.path;
 
@@ -25,16 +27,18 @@ function describeFailure(result: SafetyResult, seconds: number): string {
 }
 
 /** If the checker finds no such run, a notice says what it searched. */
-export function solveGoal({ state: { scenario, setup }, setState, search }: PlayerAccess): void {
-  const { goal } = scenario;
-  if (!goal) return;
-  search.start(goalSearchId, reachabilityRequest(setup, goal.property), (result, seconds) =>
+export function solveGoal({ state, setState, search }: PlayerAccess): void {
+  const { scenario, setup } = state;
+  const turn = turnIn(state);
+  const { title, property } = (turn && challengeOf(turn)) ?? scenario.goal ?? {};
+  if (property === undefined) return;
+  search.start(goalSearchId, reachabilityRequest(setup, property), (result, seconds) =>
     setState((prev) => {
-      const path = pathToGoal(result, goal);
+      const path = pathToGoal(result, { property });
       if (!path) return { ...prev, notice: { text: describeFailure(result, seconds) } };
       const solution = `${pathLengthQualifier(result)} solution`;
       const text = `${solution} takes ${formatCount(path.length, "step")}.`;
-      return showSearchPath(prev, setup, path, `${solution}: ${goal.title}`, text);
+      return showSearchPath(prev, setup, path, `${solution}: ${title}`, text);
     }),
   );
 }

@@ -4,7 +4,7 @@ import type { ParameterValue, RunSetup } from "../../../kernel/model";
 import type { Recording } from "../../../kernel/recording";
 import { ScriptRunner } from "../../../lab-kit/runs/script-runner";
 import type { Lab, Parameter, Scenario } from "../../../lab-kit/lab";
-import { startTurn } from "../../../lab-kit/play/start";
+import { startLesson } from "../../../lab-kit/play/start";
 import type { Turn } from "../../../lab-kit/play/turn";
 import { replayRun } from "../../../lab-kit/runs/replay";
 import { openScenario, type SetupOverrides, setupFor, findScenario } from "../../../lab-kit/settings";
@@ -76,12 +76,12 @@ export function openFirstView(lab: Lab, target: LabTarget): PlayerState {
   return openTarget(lab, isBare ? { ...target, scenario: openingScenario(lab)?.id } : target);
 }
 
-/** Opens the simulation's page. A link that names only the simulation opens its first act, if it has goals. */
+/** Opens the simulation's page. A link that names only the simulation opens its first act. */
 export function openPage(lab: Lab, target: LabTarget): PlayerState {
   const isBare = Object.entries(target).every(
     ([key, value]) => key === "lab" || key === "casts" || value === undefined,
   );
-  return isBare && lab.play.challenges.length > 0 ? pause(openTurn(startTurn(lab))) : openFirstView(lab, target);
+  return isBare ? pause(openTurn(startLesson(lab))) : openFirstView(lab, target);
 }
 
 /** Opens a scenario at its start, with the first steps prepared. */

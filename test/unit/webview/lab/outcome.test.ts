@@ -64,20 +64,26 @@ it("opens calmly with one request, and leads on to the first goal once the idea 
     0,
     ["Propose tea at Oslo"],
   ]);
-  const played = ["Propose tea at Oslo", "Let Lima vote", "Lose the message to Rome", "Tea"].reduce(
-    (at, label) => press(at, label),
-    opened,
-  );
-  expect(outcome(played).title).toBe("Rome wanted coffee, but proposed tea");
+  const played = [
+    "Propose tea at Oslo",
+    "Hold up the request to Lima",
+    "Propose coffee at Rome",
+    "Lima's",
+    "Refuse",
+    "Let Lima vote for coffee",
+    "Crash Rome",
+    "Crash Lima",
+    "Coffee",
+  ].reduce((at, label) => press(at, label), opened);
+  expect(outcome(played).title).toBe("Oslo wanted tea, but proposed coffee");
   const goal = press(played, "Now break it");
   expect([goal.mode.turn.challenge, outcome(goal).listsGoals]).toEqual([firstChallenge(goal.lab)!.id, true]);
 });
 
 it("does not call a run good after a fault", () => {
   const opened = openPage(findLab("paxos")!, { lab: "paxos" }) as TurnState;
-  const played = press(play(opened, "Crash Rome", "Propose tea at Oslo"), "Let Lima vote");
+  const played = play(opened, "Crash Rome", "Propose tea at Oslo");
   expect([outcome(played).tone, labels(played)]).toEqual(["banner", ["Back to the first move", "Restart Rome"]]);
-  expect(labels(press(played, "Restart Rome"))).toEqual(["Coffee", "Tea", "Neither"]);
 });
 
 it("replays the moves under another setting, and names that setting in the win", () => {
@@ -117,7 +123,7 @@ it("closes the account with the situation in a lull, and with a step's reason af
   const opened = openPage(findLab("paxos")!, { lab: "paxos" }) as TurnState;
   const { presenter } = opened.lab;
   const busy = make(opened, "Propose tea at Oslo");
-  const rested = press(run(busy), "Let Lima vote");
+  const rested = openTurn(settle(busy.mode.turn));
   const rewound = update(rested, { kind: "go to", cursor: 2 });
   expect([upshotOf(busy, presenter), upshotOf(rested, presenter)?.tone]).toEqual([undefined, "good"]);
   expect(upshotOf(rewound, presenter)?.headline).toMatch(/promises/);
@@ -154,12 +160,10 @@ it("returns from a win to the goals once the user has made another move", () => 
   expect(outcome(make(won, "Let Bob read album"))).toMatchObject({ text: "", listsGoals: true });
 });
 
-it("names a rule that makes a node wait once the wait has been seen", () => {
+it("names a rule whose wait came before the move, as soon as that move has its timestamp", () => {
   const written = make(start("spanner", "undercut"), "Let Ben write at B1");
-  const foiled = run(written);
-  expect([outcome(written).tone, outcome(foiled).tone, isPlaying(foiled)]).toEqual(["plain", "foiled", false]);
-  expect(foiled.mode.turn.run.steps[foiled.cursor - 1]?.action.type).toBe("fire");
-  expect(outlookOf(foiled.mode.turn).headline).toContain("has committed");
+  expect([outcome(written).tone, outcome(run(written)).tone]).toEqual(["foiled", "foiled"]);
+  expect(outlookOf(run(written).mode.turn).headline).toContain("has committed");
 });
 
 it("erases Raft's committed entry with the next write, as the win says that it will", () => {
@@ -291,7 +295,7 @@ it("remembers that a win was shown, and not the user's own", () => {
 });
 
 it("does not lead on from the first act while a node is still at work", () => {
-  const waiting = make(openTurn(startTurn(findLab("spanner")!)), "Let Ann write at A1");
+  const waiting = make(openTurn(startTurn(findLab("spanner")!)), "Let Ben write at B1");
   const leadsOn = (state: typeof waiting) => outcome(state).offers.some(({ isMain }) => isMain);
   expect([leadsOn(waiting), leadsOn(run(waiting))]).toEqual([false, true]);
 });

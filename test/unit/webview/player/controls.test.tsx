@@ -155,8 +155,8 @@ describe("the acts", () => {
 
   test.each<[string, PlayerState, Achievements, readonly string[]]>([
     ["a story", calm, nothing, ["", "", ""]],
-    ["a run that was taken over", openTurn(takenOver), all, ["current", "done", "done"]],
-    ["the lesson", lesson, all, ["current", "done", "done"]],
+    ["a run that was taken over", openTurn(takenOver), all, ["currentdone", "done", "done"]],
+    ["the lesson", lesson, all, ["currentdone", "done", "done"]],
     ["a goal", goal, nothing, ["", "current", ""]],
     ["“Invent it”", beginInventing(goal), nothing, ["", "", "current"]],
   ])("show which is current and which are done in %s", (_, state, achieved, expected) =>

@@ -331,9 +331,7 @@ describe("records", () => {
     expect(nextGoal(paxos, new Map(), [first.id])).toBe(second);
   });
 
-  test("without prompts, any move in free play ends the lesson", () => {
-    const lab = { ...paxos, play: { ...paxos.play, firstMoves: undefined } };
-    expect([moved, begun, withGoal(moved)].map((turn) => endsLesson({ ...turn, lab }))).toEqual([true, false, false]);
+  test("a move that leaves the lesson does not end it", () => {
     expect(endsLesson(act(lesson, crash))).toBe(false);
   });
 });

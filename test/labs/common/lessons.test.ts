@@ -1,0 +1,169 @@
+// Every protocol has a lesson, which its own buttons lead through, and which the reader's moves write.
+import { describe, expect, it } from "vitest";
+import { runToEnd } from "../../../src/base/generators";
+import type { Lab } from "../../../src/lab-kit/lab";
+import { findBlockingRule } from "../../../src/lab-kit/play/blocking-rule";
+import { listedChallenges } from "../../../src/lab-kit/play/challenges";
+import { isDeadEnd } from "../../../src/lab-kit/play/choices";
+import { promptAt, showsIdea } from "../../../src/lab-kit/play/first-moves";
+import { passagesOf } from "../../../src/lab-kit/play/passages";
+import { saveTurn } from "../../../src/lab-kit/play/saved-turn";
+import { startChallenge } from "../../../src/lab-kit/play/start";
+import { act, isAtRest, latestMove } from "../../../src/lab-kit/play/turn";
+import { shortRun } from "../../../src/lab-kit/runs/write-run";
+import { findLab, labs } from "../../../src/labs/index";
+import { openPage, openTarget, openTurn } from "../../../src/webview/player/state/opening";
+import { isPlaying } from "../../../src/webview/player/state/playback";
+import type { TurnState } from "../../../src/webview/player/state/player-state";
+import { type Offer, outcomeOf } from "../../../src/webview/player/turn/outcome";
+import { type TurnEvent, update } from "../../../src/webview/player/turn/state";
+import { labTarget } from "../../../src/wire/run";
+import { labFrom, template } from "../../own-lab";
+import { testedRows } from "../selection";
+
+const open = (lab: Lab): TurnState => openPage(lab, { lab: lab.id }) as TurnState;
+const outcome = (state: TurnState) => outcomeOf(state, state.lab.presenter);
+const buttons = (state: TurnState) => outcome(state).offers.filter(({ isMain }) => isMain);
+
+function playOn(from: TurnState): TurnState {
+  let state = from;
+  for (let count = 0; count < 400 && isPlaying(state) && !isAtRest(state.mode.turn); count++)
+    state = update(state, { kind: "due", turn: state.mode.turn });
+  return state;
+}
+
+const press = (state: TurnState, { event }: Offer): TurnState => playOn(update(state, event as TurnEvent));
+
+/** Returns the article's paragraphs, with the options that were picked, up to the prompt that awaits the reader. */
+function articleOf({ mode: { turn }, lab }: TurnState): readonly string[] {
+  const passages = passagesOf(turn, lab.presenter);
+  return [...passages.map(({ prompt }) => prompt?.text ?? ""), promptAt(turn)?.text ?? ""];
+}
+
+/** Returns the states of a lesson in which the reader always presses the button at this index, or else the first. */
+function play(lab: Lab, index: number): readonly TurnState[] {
+  const states = [open(lab)];
+  for (let state = states[0]!; !showsIdea(state.mode.turn) && states.length < 25; states.push(state))
+    state = press(state, buttons(state).at(index) ?? buttons(state)[0]!);
+  return states;
+}
+
+function expectWholeLesson(lab: Lab, index: number): readonly TurnState[] {
+  const states = play(lab, index);
+  const articles = states.map(articleOf);
+  expect(outcome(states.at(-1)!).tone).toBe("won");
+  for (const [nth, article] of articles.slice(1).entries()) {
+    const before = articles[nth]!;
+    expect(article.slice(0, before.length), "the earlier text stays").toEqual(before);
+    expect(article.slice(before.length).join(""), `press ${nth + 1} adds to it`).not.toBe("");
+  }
+  return states;
+}
+
+function reload({ lab, scenario, setup, mode: { turn } }: TurnState): TurnState {
+  const saved = shortRun({ lab, scenario, setup, recording: turn.run, step: turn.cursor, turn: saveTurn(turn) });
+  return openTarget(lab, labTarget.parse(JSON.parse(JSON.stringify(saved)))) as TurnState;
+}
+
+it.each(testedRows(labs.map(({ id }) => [id] as const)))("%s's buttons lead to the end of its lesson", (id) => {
+  const end = expectWholeLesson(findLab(id)!, 0).at(-1)!;
+  expect(buttons(end).map(({ label }) => label)).toEqual(["Now break it"]);
+});
+
+describe.each(
+  testedRows([
+    ["paxos", ["promise", "B3"]],
+    ["spanner", ["wait"]],
+    ["clocks", ["IR2"]],
+    ["grpc", ["number", undefined]],
+    ["raft", ["upToDate"]],
+    ["one-copy", [undefined]],
+  ] as const),
+)("a wrong answer in %s's lesson", (id, rules) => {
+  const lab = findLab(id)!;
+  const deadEnds = () => play(lab, 0).filter(({ mode }) => isDeadEnd(promptAt(mode.turn)));
+
+  it("is played out, without the rule that it ignores, and does harm", () => {
+    const ends = deadEnds();
+    expect(ends.map(({ setup }) => setup.off.find((rule) => !open(lab).setup.off.includes(rule)))).toEqual(rules);
+    expect(ends[0]!.mode.turn.run.violations()).not.toEqual([]);
+  });
+
+  it("leaves no trace in the run once it is taken back, undone or started over", () => {
+    const [end] = deadEnds();
+    for (const kind of ["leave dead end", "start over"] as const) {
+      const { setup, mode } = update(end!, { kind });
+      expect([setup, mode.turn.run.violations()]).toEqual([open(lab).setup, []]);
+    }
+    let undone = end!;
+    while (promptAt(undone.mode.turn)!.options.length === 0) undone = update(undone, { kind: "undo" });
+    expect([undone.setup, buttons(undone).length > 1]).toEqual([open(lab).setup, true]);
+  });
+
+  it("is not needed to reach the end", () => {
+    for (const index of [1, -1]) expectWholeLesson(lab, index);
+  });
+
+  it("is still in the article after a reload", () => {
+    const picked = ({ mode }: TurnState) => passagesOf(mode.turn, lab.presenter).map(({ made }) => made?.option);
+    for (const state of [...deadEnds(), play(lab, 0).at(-1)!])
+      expect([articleOf(reload(state)), picked(reload(state))]).toEqual([articleOf(state), picked(state)]);
+  });
+});
+
+describe("a simulation without a lesson or goals of its own", () => {
+  const paxos = findLab("paxos")!;
+  const bare = { ...paxos, play: { ...paxos.play, from: undefined, firstMoves: undefined, challenges: [] } };
+
+  it("walks through its opening scenario from the start, and concludes with its claim", () => {
+    const states = expectWholeLesson(bare, 0);
+    expect(states[0]!.cursor).toBe(0);
+    expect(articleOf(states.at(-1)!).at(-1)).toContain(states[0]!.scenario.claim);
+    expect(articleOf(reload(states.at(-1)!))).toEqual(articleOf(states.at(-1)!));
+  });
+
+  it.each(["two-phase-commit", "short-paxos", "short-raft"])("may be a user's own, such as %s", (name) => {
+    const own = labFrom({ "own.lab.ts": template(name) });
+    expect(expectWholeLesson(own, 0).length).toBeGreaterThan(1);
+    expect([listedChallenges(own).length, own.thrown()]).toEqual([own.rules.length, undefined]);
+    expect(articleOf(play(own, 0).at(-1)!).at(-1)).toMatch(/held in this run/);
+  });
+
+  it("draws no conclusion that its run does not bear out", () => {
+    const doubted = { ...bare, scenarios: bare.scenarios.map((one) => ({ ...one, shows: () => false })) };
+    const end = expectWholeLesson(doubted, 0).at(-1)!;
+    expect(articleOf(end).join()).not.toContain(end.scenario.claim);
+  });
+
+  it("has a goal for each rule that protects an invariant, which starts with that rule off", () => {
+    const goals = listedChallenges(bare).filter(({ id }) => id.startsWith("rule:"));
+    expect(goals.map(({ id }) => startChallenge(bare, id).setup.off)).toEqual(
+      ["B1", "B2", "B3", "promise", "ledger", "quorumVoted"].map((rule) => [rule]),
+    );
+  });
+});
+
+describe("a failed attempt at a goal", () => {
+  it("points at the message that decided it, and returns to just before its arrival", () => {
+    const start = openTurn(startChallenge(findLab("paxos")!, "overtaken"));
+    const moved = update(start, {
+      kind: "move",
+      move: { kind: "request", node: "Rome", request: { decree: "coffee" } },
+    });
+    const blockedBy = runToEnd(findBlockingRule(moved.mode.turn))!;
+    const failed = playOn(update(moved, { kind: "foiled", after: latestMove(moved.mode.turn)!, blockedBy }));
+    expect(outcome(failed).text).toMatch(/^\w+'s “voted tea.*” reached Rome\./);
+    const { turn } = press(failed, buttons(failed)[0]!).mode;
+    expect([turn.length, turn.run.nextEvent()?.action]).toEqual([
+      turn.cursor,
+      failed.mode.turn.run.steps[turn.cursor]!.action,
+    ]);
+  });
+
+  it("credits the wait that made the second write too late, and not that write's own", () => {
+    const start = startChallenge(findLab("spanner")!, "undercut");
+    const moved = act(start, start.eligible.find(({ id }) => id === "undercut")!.showMe(start, 0, true)!);
+    const { at } = runToEnd(findBlockingRule(moved))!;
+    expect(moved.run.events[at - 1]?.node).toBe("A1");
+  });
+});

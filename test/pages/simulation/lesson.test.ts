@@ -1,0 +1,116 @@
+// A lesson in the text beside its picture, and in the card of a narrow window.
+import type { Page } from "playwright-core";
+import { expect, test } from "vitest";
+import { simulationBeside } from "../../e2e/panels";
+import { takePicture } from "../../editor/picture";
+import { step } from "../../editor/step";
+import { wear } from "../../player/colours";
+import { findings } from "../findings";
+import { type EditorOptions, startEditor } from "../joined";
+
+/** The page of a 1138×640 window without a sidebar. */
+const viewport = { width: 1090, height: 545 };
+
+async function runCommand(lab: string, options: EditorOptions) {
+  const editor = await startEditor({ guides: "all", ...options });
+  const window = await editor.openWindow();
+  await window.inHost(() => window.execute(`idsrg.runSimulation.${lab}`));
+  return { editor, window };
+}
+
+const articleIn = (page: Page) => page.locator(".run-column:not(.first-paint)");
+const paragraphsIn = (page: Page) => articleIn(page).locator("p").allTextContents();
+
+test("a keyboard follows a lesson through a wrong answer, and a reload keeps the article", async () => {
+  const { editor, window } = await runCommand("spanner", { viewport });
+  const page = await window.activeTab.loaded();
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await wear(page, "Dark Modern");
+  await page.locator("#first-paint").waitFor({ state: "detached" });
+  await articleIn(page).getByRole("button", { name: "Make the album private" }).focus();
+  await page.keyboard.press("Enter");
+  const rest = ["108", "Go back to Ann’s write", "Its start", "Above 108", "Correct B1’s clock", "8 ms"];
+  for (const [nth, label] of rest.entries()) {
+    const button = articleIn(page).getByRole("button", { name: new RegExp(`^${label.replace("’", ".")}$`) });
+    await button.waitFor();
+    for (let tabs = 0; tabs < 3 && (await button.and(page.locator(":focus")).count()) === 0; tabs++)
+      await page.keyboard.press("Tab");
+    const { y, height } = (await button.and(page.locator(":focus")).boundingBox())!;
+    expect(y > 0 && y + height < viewport.height, `“${label}” is on screen`).toBe(true);
+    await takePicture(page, `lesson-${nth}`);
+    await page.keyboard.press("Enter");
+  }
+  await articleIn(page).getByRole("button", { name: "Now break it" }).waitFor();
+  await simulationBeside(page).getByRole("button", { name: "Make it work (done)" }).waitFor();
+  await wear(page, "Light Modern");
+  await takePicture(page, "lesson-end");
+  expect(await findings(page, "a finished lesson", { within: ".run-column" })).toEqual([]);
+  const written = await paragraphsIn(page);
+  expect(written.join()).toContain("The boss can see it.");
+
+  await step("a reload keeps it", async () => {
+    await editor.settled();
+    await window.reload();
+    await articleIn(window.page).getByText("You said “108”").waitFor();
+    expect(await paragraphsIn(window.page)).toEqual(written);
+  });
+});
+
+test("a chart's lesson is written into the text too, and Undo takes a passage back", async () => {
+  const { window } = await runCommand("bandits", { viewport });
+  const page = await window.activeTab.loaded();
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await wear(page, "Dark Modern");
+  await page.locator("#first-paint").waitFor({ state: "detached" });
+  for (const name of ["Call Paris", "Call Seoul"]) await articleIn(page).getByRole("button", { name }).click();
+  await articleIn(page).getByRole("button", { name: "Call Canada" }).waitFor();
+  await takePicture(page, "lesson-chart");
+  const leads = () => articleIn(page).locator(".prompt-lead").allTextContents();
+  expect((await leads()).map((lead) => lead.split(" ")[0])).toEqual(["You", "Paris", "Seoul"]);
+  await simulationBeside(page).getByRole("button", { name: "Undo" }).click();
+  await articleIn(page).getByRole("button", { name: "Call Seoul" }).waitFor();
+  expect(await leads()).toHaveLength(2);
+});
+
+test.each([
+  ["paxos", [".run-column .turn-suggestion", ".scene text:text-is('Oslo')"]],
+  ["parrots", [".run-column .turn-suggestion"]],
+])("the script takes over from the first paint of %s without moving it", async (lab, parts) => {
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  const prepare = (page: Page) => page.route("**/*.js", (route) => released.then(() => route.fallback()));
+  const { window } = await runCommand(lab, { viewport: { width: 1018, height: 671 }, prepare });
+  const page = await window.activeTab.loaded();
+  const boxes = () => Promise.all(parts.map((part) => page.locator(`${part}:visible`).first().boundingBox()));
+  await page.locator(".run-column.first-paint").waitFor();
+  await page.evaluate(() => document.fonts.ready);
+  await takePicture(page, `lesson-first-paint-${lab}`);
+  const before = await boxes();
+  release();
+  await page.locator("#first-paint").waitFor({ state: "detached" });
+  await articleIn(page).locator(".turn-suggestion").waitFor();
+  await takePicture(page, `lesson-live-${lab}`);
+  const near = (value: number) => expect.closeTo(value, -1);
+  expect(await boxes()).toEqual(before.map((box) => expect.objectContaining({ x: near(box!.x), y: near(box!.y) })));
+});
+
+test("on a phone, the card under the picture keeps its buttons in view", async () => {
+  const { window } = await runCommand("paxos", { viewport: { width: 390, height: 664 } });
+  const page = await window.activeTab.loaded();
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.locator("#first-paint").waitFor({ state: "detached" });
+  const card = page.locator(".player-card");
+  for (const name of [
+    "Propose tea at Oslo",
+    "Hold up the request to Lima",
+    "Propose coffee at Rome",
+    "Lima's",
+    "Refuse",
+  ]) {
+    const button = card.getByRole("button", { name });
+    const [own, box] = [(await button.boundingBox())!, (await card.boundingBox())!];
+    expect(own.y + own.height, name).toBeLessThanOrEqual(box.y + box.height);
+    await takePicture(page, "lesson-phone");
+    await button.click();
+  }
+  expect(await articleIn(page).locator("*").count()).toBe(0);
+});

@@ -3,8 +3,7 @@ import type { RunSetup } from "../../kernel/model";
 import type { Recording } from "../../kernel/recording";
 import type { Lab, Scenario } from "../lab";
 import { ScriptRunner } from "../runs/script-runner";
-import { clampParameters, openScenario, setupFor, type SetupOverrides } from "../settings";
-import { openingScenario } from "../story/poster";
+import { openingScenario, clampParameters, openScenario, setupFor, type SetupOverrides } from "../settings";
 import { firstMatchingSteps } from "../story/step-search";
 
 export interface StartingPoint {

@@ -5,7 +5,8 @@ import type { PrintTheme } from "../../views/draw/print-colours";
 import { diagramToSvg } from "../../views/diagram/diagram-file";
 import type { Lab } from "../lab";
 import { replayRun } from "../runs/replay";
-import { openingScenario, posterOf, scenarioQuestion } from "./poster";
+import { openingScenario } from "../settings";
+import { posterOf, scenarioQuestion } from "./poster";
 import { type Story, tellRun } from "./story";
 
 export interface PosterOptions {

@@ -1,16 +1,12 @@
 // Chooses a scenario's *poster*: the still image and the question that are shown before it is played.
 import { getOrInsert } from "../../base/maps";
 import type { Recording } from "../../kernel/recording";
-import type { Lab, Scenario } from "../lab";
+import type { Scenario } from "../lab";
 import { diagramOfRun } from "./diagram-of-run";
 import { type Framing, posterKeyframe } from "./keyframes";
 import type { Keyframe } from "../../views/diagram/keyframe";
 import { firstMatchingSteps } from "./step-search";
 import type { Story } from "./story";
-
-/** Returns the scenario that a simulation opens on. Stored runs that name no scenario use the first one instead. */
-export const openingScenario = ({ scenarios }: Lab): Scenario | undefined =>
-  scenarios.find(({ opens }) => opens) ?? scenarios[0];
 
 export const splitSentences = (text: string): readonly string[] => text.split(/(?<=[.?!]) (?=\p{Lu})/u);
 

@@ -1,7 +1,7 @@
 // Plays each scenario once in the player, and checks its narration, its pictures and its space-time diagram.
 import { describe, expect, it } from "vitest";
 import { ScriptRunner } from "../../../src/lab-kit/runs/script-runner";
-import { openingScenario } from "../../../src/lab-kit/story/poster";
+import { openingScenario } from "../../../src/lab-kit/settings";
 import { posterSvg } from "../../../src/lab-kit/story/poster-svg";
 import { formatPhrase } from "../../../src/views/presenter";
 import { timerShare } from "../../../src/views/diagram/nodes";

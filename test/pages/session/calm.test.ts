@@ -10,7 +10,7 @@ import { wear } from "../../player/colours";
 import { selectedIds } from "../../stages/selected-labs";
 import { besideText, playBeside, printed, textIsRead, useTool } from "../paper-parts";
 import { openReadIt, sessionFrom, stating } from "../session-page";
-import { openingScenario } from "../../../src/lab-kit/story/poster";
+import { openingScenario } from "../../../src/lab-kit/settings";
 
 /** The pages that the editor gives in windows of 1440×900 and 1000×700. */
 const sizes = [

@@ -3,7 +3,7 @@
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
 import type { Lab, Scenario } from "../../../src/lab-kit/lab";
-import { openingScenario } from "../../../src/lab-kit/story/poster";
+import { openingScenario } from "../../../src/lab-kit/settings";
 import { findLab } from "../../../src/labs/index";
 import { cursor, eventually, stage, everyTool, showDiagram, situation, sideNames, sidePanel } from "../../e2e/panels";
 import { findings } from "../findings";

@@ -1,7 +1,7 @@
 // Names the runs of a section's simulation.
 import type { Study } from "../../../lab-kit/charts/study";
 import type { Lab } from "../../../lab-kit/lab";
-import { openingScenario } from "../../../lab-kit/story/poster";
+import { openingScenario } from "../../../lab-kit/settings";
 import type { LabTarget } from "../../../wire/run";
 
 const runsOf = (lab: Lab | Study | undefined): readonly { readonly id: string; readonly title: string }[] =>

@@ -35,9 +35,16 @@ export interface Doubt {
   readonly reason: string;
   /** Whether earlier releases withheld such text by themselves, so that Move Private Text takes care of it. */
   readonly isMovable?: boolean;
+  /** Set for a tag or a comment, which stops publishing even if its line is marked as public. */
+  readonly isCertain?: boolean;
   /** An answer is absent if the text has to be reworded instead. */
   readonly answers: () => { readonly private?: Answer | undefined; readonly public?: Answer | undefined };
 }
+
+const moveAdvice =
+  "To move every tag, comment, call and set of minutes at once, often with the whole section around it, add --move-private.";
+
+const answerAdvice = `If a line only looks private, end it with ${publicComment}, or in the front matter with “# public”.`;
 
 export class DoubtError extends Error {
   readonly doubts: readonly Doubt[];
@@ -45,10 +52,9 @@ export class DoubtError extends Error {
   constructor(doubts: readonly Doubt[]) {
     const advice = [
       "Nothing was written, because a file is published whole or not at all.",
-      doubts.some(({ isMovable }) => isMovable)
-        ? "To move tagged text, comments, calls and minutes to the members-only folder, run this command with --move-private."
-        : "Move private text to the season's members-only folder, or delete it.",
-      `If a line only looks private, end it with ${publicComment}, or in the front matter with “# public”.`,
+      "Delete the private text, or cut and paste it into a file of the same name in the season's members-only folder. In the editor, “Publish Website…” does that in one click.",
+      ...(doubts.some(({ isMovable }) => isMovable) ? [moveAdvice] : []),
+      ...(doubts.every(({ isCertain }) => isCertain) ? [] : [answerAdvice]),
     ];
     super([...doubts.map(({ path, line, reason }) => `${path}:${line + 1}: ${reason}`), ...advice].join("\n"));
     this.doubts = doubts;
@@ -121,13 +127,17 @@ function declarePublic(file: StoredFile, line: number, kind: DoubtKind | undefin
   return replacing(text.replace(/(?:\s*\|)?\s*$/, (end) => ` ${publicComment}${end}`));
 }
 
-const movableKinds: readonly (DoubtKind | undefined)[] = ["tag", "comment", "call", "minutes"];
+const isCertain = (kind: DoubtKind | undefined): boolean => kind === "tag" || kind === "comment";
+
+const namesMinutes = ({ source }: StoredFile, line: number): boolean =>
+  /minutes|point:/i.test(withLineFeeds(source).split("\n")[line] ?? "");
 
 export const lineDoubt = (file: StoredFile, line: number, reason: string, kind?: DoubtKind): Doubt => ({
   path: join(file.folder, file.fileName),
   line,
   reason,
-  isMovable: movableKinds.includes(kind),
+  isMovable: isCertain(kind) || kind === "call" || (kind === "minutes" && namesMinutes(file, line)),
+  isCertain: isCertain(kind),
   answers: () => ({ private: makePrivate(file, line), public: declarePublic(file, line, kind) }),
 });
 

@@ -38,7 +38,7 @@ const suspectedDetail = anyOf(
   String.raw`^password[ \t]+\S+[ \t]*$`,
   String.raw`(?:discord\.gg|discord\.com/invite)/`,
   String.raw`${secretLabel}[*_]*:[*_ \t]*(?!(?:string|number|boolean|true|false)\b)[^\s*_]\S*(?:[.,;!)]|[ \t]*$)(?!\S)`,
-  String.raw`^[ \t*_>+-]*${secretLabel}[*_]*:[*_ \t]*(?!(?:string|number|boolean|true|false)\b)[^\s*_]`,
+  String.raw`^[ \t*_>+-]*${secretLabel}[*_]*:[*_ \t]*(?!(?:string|number|boolean|true|false)\b|an? [a-z]+ [a-z])[^\s*_]`,
   String.raw`${secretLabel}\b${beforeValue}\W{0,3}(?:[a-z]+\d\w*|\d{4}\w*)\b(?! (?!at|for|on|to|and|or|if)[a-z])`,
 );
 

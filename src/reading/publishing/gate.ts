@@ -35,9 +35,10 @@ export const withoutPublicMarks = (text: string): string => text.replace(/ ?<!--
 /** Some authors hide an aside in a link's definition. */
 const commentMark = /(?<!\\)(?:<!--|%%)|^\s*\[(?:\/\/|comment)\]:|^\s*\[[^\]]*\]:\s*(?:#|<>)\s+["'(]/;
 
-/** In a sentence, a tag in backticks is only mentioned. In code, these are an identifier or a comment on a key. */
-const mentionInProse = /(?<![\w`])`#private(?:\/\w+)?`(?=.*[\p{L}\p{N}])/giu;
-const mentionInCode = /#private(?:[A-Z]|[ _-]?keys?\b)/g;
+/** In a sentence, these are a mention in backticks or a link's anchor. In code, an identifier or a comment on a key. */
+const mentionInProse =
+  /(?<![\w`])`#private(?:\/\w+)?`(?=.*[\p{L}\p{N}])|(?<=\]\(https?:\/\/[^\s()]{1,500})#private(?=\))/giu;
+const mentionInCode = /#private(?:[A-Z]|[ _-]?keys?\b| *[=;])|(?<=\bthis\.)#private/g;
 
 /** These fields say where a group meets, and the website treats them apart from text. */
 const locationField = /^["']?(?:where|call|id|site|ask)["']?\s*:.*(?:\n[ \t].*)*/gm;
@@ -142,7 +143,8 @@ const lineLettersMin = 12;
 export const taggedLinesIn = (texts: readonly string[]): ReadonlySet<string> =>
   new Set(
     texts
-      .flatMap((text) => (hasPrivateTag(text) ? splitIntoLines(text).filter(hasPrivateTag) : []))
+      .flatMap((text) => (hasPrivateTag(text) ? splitIntoLines(text) : []))
+      .filter((line) => hasPrivateTag(line.replace(mentionInProse, "")))
       .map((line) => lettersAndDigits(withoutPrivateTags(line)))
       .filter(({ length }) => length >= lineLettersMin),
   );

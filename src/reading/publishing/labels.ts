@@ -17,11 +17,16 @@ const privateTitle = new RegExp(
   "iu",
 );
 
-export const saysPrivate = (title: string): boolean => privateTitle.test(title);
+/** “Private”, “internal” and “confidential” in the languages in which groups most often keep their notes. */
+const translatedPrivate =
+  /(?:^|[(（])\P{L}*(?:privat[oa]?|privé|privad[oa]|intern[eoa]?|vertraulich|confidentiel|confidencial|riservato)\P{L}*$|非公開|[社部]外秘|不公[开開]|仅限内部|비공개/iu;
+
+export const saysPrivate = (title: string): boolean => privateTitle.test(title) || translatedPrivate.test(title);
 
 const otherMarks = [
   /(?<=^|\s)\\?#(?:[\w-]+\/)*(?:confidential|secret|sensitive|personal|internal|draft|hidden|unpublished|nda|priv|(?:no|do-?not|dont)[_-]?(?:publish|share))(?![\w-])/i,
-  /\b(?:PRIVATE|CONFIDENTIAL|INTERNAL ONLY)\b(?! KEY)/,
+  /\b(?:PRIVATE|CONFIDENTIAL|INTERNAL (?:USE|ONLY))\b(?! KEY)|^\W*INTERNAL\W*(?:$|[:–—-] )/,
+  /(?:^|[.:;(–—-])\W*(?:please )?(?:do not|don['’]t) (?:share|distribute|forward|circulate)(?: this(?: \w+)?)?\W*$/i,
   new RegExp(
     String.raw`[([{<]!?(?:${restricted})[)\]}>]|(?:^|[,;\t|])\s*"?(?:${restricted})"?\s*(?:[,;\t|]|$)(?! \w)`,
     "i",
@@ -29,7 +34,7 @@ const otherMarks = [
   /\[\[(?:private\/|secret\]\])|\[!secret\]|(?<!\w)@private\b|class="private"|#\+begin_comment|🔒|＃private|\bprivate#(?!\w)|\S\s+#\s+private\W*$/iu,
   /^\W*(?:status|visibility|access|privacy|tags?)\W(?:.*,)?\W*(?:private|confidential|draft)\W*(?:,|$)|^\W*draft\W+(?:true|yes)\b|\b(?:publish|share)::\s*(?:false|no)\b/i,
   // With a subject, this describes a paper's authors.
-  /(?<!\b(?:they|authors|we) )\b(?:do not|don['’]t) publish\b|\bnot for (?:publication|the (?:web)?site)\b/i,
+  /(?<!\b(?:they|authors|we) )\b(?:do not|don['’]t) publish\b|\bnot for (?:publication|distribution|circulation|sharing|the (?:web)?site)\b/i,
   // Word processors escape a comment's marks, or turn its hyphens into a dash.
   /\\<\\?!\\?-\\?-|<\\!--|\\%\\%|<!\s?[–—]/,
   /<\w[^<>]*(?:display:\s*none|\shidden[\s>])/i,
@@ -49,12 +54,16 @@ export const hasPrivateLabel = (line: string, isField: boolean): boolean =>
   hasMistypedTag(line) ||
   otherMarks.some((mark) => mark.test(line));
 
-/** As in “Presentation (20-30 minutes)”, where the numbers could be a date. */
-const duration = /(?<![\d/.-])\d{1,3}[-.]\d{1,3} minutes/gi;
+/** As in “Presentation (20-30 minutes)”, where the numbers could be a date, or in “Minutes: 45”. */
+const duration = /(?<![\d/.-])\d{1,3}[-.]\d{1,3} minutes|minutes[*_]*:[*_]* *\d{1,3}\W*$/gi;
+
+const translatedMinutes =
+  /^(?:(?:sitzungs)?protokoll|compte[ -]rendu|procès-verbal|acta|notulen|verbale|議事録|会议纪要|회의록)(?=\P{L}*$| vom | d[eu] )/iu;
 
 export const saysMinutes = (title: string): boolean =>
-  isMinutesTitle(title.replace(duration, "").replace(/meeting notes/gi, "minutes"));
+  isMinutesTitle(title.replace(duration, "").replace(/meeting notes/gi, "minutes")) || translatedMinutes.test(title);
 
 export const looksLikeMinutes = (line: string): boolean =>
   /^[\s>]*<!--\s*point:/i.test(line) ||
-  (/minutes|meeting notes/i.test(line) && (saysMinutes(titleOf(line)) || /^[\s>]*\\?\[!minutes\]/i.test(line)));
+  saysMinutes(titleOf(line.replace(duration, ""))) ||
+  /^[\s>]*\\?\[!minutes\]/i.test(line);

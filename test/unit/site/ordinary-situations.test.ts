@@ -21,6 +21,10 @@ it.each([
 it.each([
   ["a gate's code", "The gate code is 9021, says SECRET."],
   ["a heading for members", "### Members only\n\nSECRET"],
+  ["minutes in German", "## Protokoll vom 8.10.\n\nAnwesend: SECRET"],
+  ["a heading that says “not public” in Japanese", "## 運営メモ（非公開）\n\nSECRET"],
+  ["a banner", "INTERNAL - NOT FOR DISTRIBUTION\n\nSECRET"],
+  ["a request", "SECRET's scores. Please do not share."],
   ["an aside for the organisers", "Note to organisers (not for the website): SECRET has not paid."],
 ])("stops at %s", async (_, text) =>
   expect((await website(inSection(text)).doubts()).map(({ line }) => line)).toEqual([13]),
@@ -29,8 +33,21 @@ it.each([
 it.each([
   ["a paper's words about secrets", "PLAIN3 A password is hashed, and each node keeps a private log."],
   ["a timetable", "| Part | Minutes |\n|---|---|\n| PLAIN3 | 20 |"],
+  ["a duration", "PLAIN3\n\nMinutes: 45"],
+  ["a private field in code", "```js\nclass PLAIN3 { #private = 1; }\n```"],
+  ["a link to an anchor", "PLAIN3 See [members](https://example.org/classes#private)."],
+  ["a glossary", "PLAIN3\n\nPassword: a secret that the user memorises"],
+  ["a design", "PLAIN3 The nodes do not share memory."],
   ["large numbers", "PLAIN3 It serves 1 200 000 000 reads, as of 2013-06-26, on 10.5% of the nodes."],
   ["a talk about a video service", "PLAIN3 How Google Meet and Zoom route video: https://example.org/talk"],
 ])("publishes %s", async (_, text) =>
   expect((await website(inSection(text)).publish()).words).toEqual(["PLAIN1", "PLAIN2", "PLAIN3"]),
 );
+
+it.each([
+  ["SECRET %% aside %%", ["--move-private"]],
+  ["## Meeting notes\n\nSECRET", ["<!-- public -->"]],
+])("at %j, suggests only the remedies that work", async (text, remedies) => {
+  const message = await website(inSection(text)).prepare().then(String, String);
+  expect(message.match(/--move-private|<!-- public -->/g)).toEqual(remedies);
+});

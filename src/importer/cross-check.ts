@@ -1,6 +1,7 @@
 // Compares each session with the dates, chapters and labels in its own lines. Text that went into the wrong field
 // counts as used, and so is not marked, which leaves this check to warn of it.
 import { findDateRange, findDates, mayBeSectionNumber } from "../reading/dates/dated-text";
+import { isDayOff } from "../reading/dates/no-meeting";
 import { chapterLabel, chapterOf } from "../reading/papers/chapter";
 import {
   chapterWordPattern,
@@ -70,9 +71,11 @@ function linesAfterOptional(cell: string): readonly string[] {
 const cancellation = /\b(?:cancell?ed|postponed(?! from)|called off|not held|no (?:meeting|session|book club))\b/i;
 
 /** The word may be about another day, or part of a title, so the meeting stays. */
-export function doubtAboutCancellation({ texts, isOff }: SessionDraft): string | undefined {
+export function doubtAboutCancellation({ texts, isOff, title, readings }: SessionDraft): string | undefined {
   if (isOff) return undefined;
-  const [word] = cancellation.exec(texts.map(stripMarkup).join(" | ")) ?? [];
+  const word =
+    cancellation.exec(texts.map(stripMarkup).join(" | "))?.[0] ??
+    [title, ...readings.map((reading) => reading.title)].find(isDayOff);
   return word && `The source says “${word}” here, but the meeting was kept. Check whether it takes place.`;
 }
 

@@ -52,9 +52,9 @@ const isLinkedProfile = (text: string): boolean =>
 
 export const isReadingList = (name: string): boolean => /readings?|papers/i.test(name);
 
-/** Whether a column describes a paper. A plain "link" may lead to the meeting's own page. */
+/** Whether a column describes a paper. A venue may be the meeting's room, and a plain "link" its own page. */
 export const isPaperDetail = (column: ColumnKind | undefined, name: string): boolean =>
-  column === "authors" || column === "venue" || (column === "link" && /paper|pdf|doi/i.test(name));
+  column === "authors" || (column === "link" && /paper|pdf|doi/i.test(name));
 
 export function inferColumns(
   { names, rows, isCopied, isData }: SourceTable,
@@ -98,7 +98,7 @@ export function inferColumns(
     if (columns[at] === "other" && mayBeRead && mostly(at, isAssignment) && !columns.some(holdsReadings))
       columns[at] = "paper";
     if (columns[at] === "other" && mostly(at, isLinkedProfile) && !has("presenter")) columns[at] = "presenter";
-    // Beside a list of readings, a title is the meeting's, unless authors, a venue or a paper's link belong to it.
+    // Beside a list of readings, a title is the meeting's, unless authors or a paper's link belong to it.
     const list = names.findIndex((other, index) => index !== at && isReadingList(other) && columns[index] === "paper");
     const describesTitle = (other: string, index: number): boolean =>
       isPaperDetail(columns[index], other) && (isData === true || (index > at && (list < at || index < list)));

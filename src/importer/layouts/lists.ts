@@ -3,7 +3,7 @@
 import { indentOf } from "../../base/text";
 import { type DatedText, splitLeadingDateList, splitLeadingLooseDate } from "../../reading/dates/dated-text";
 import { splitLeadingDate, splitTrailingDate, containsOneDate } from "../../reading/dates/dated-text";
-import { isDayOff, noMeetingPattern } from "../../reading/dates/no-meeting";
+import { isDayOff, namesOnlyOccasion, noMeetingPattern } from "../../reading/dates/no-meeting";
 import { isAuthorList } from "../citations/author-names";
 import { nicknamePattern, parseCitation } from "../citations/citation";
 import { citesPaper, classifyText } from "../citations/entries";
@@ -151,7 +151,9 @@ function readDated(page: PageDraft, item: ListItem, { when, rest }: DatedText): 
   const isAbove = first.includes("](") && !bulletPattern.test(first) && isAuthorList(rest, false);
   const isTitled = item.below.some(({ text }) => fieldForLabel(parseKnownLabel(text)?.name ?? "").field === "title");
   session.set("date", stripMarkup(when));
-  if (isDayOff(stripMarkup(rest)) || (noMeetingPattern.test(rest) && findLinks(rest).length === 0)) {
+  const isLinked = findLinks(rest).length > 0;
+  const isNotice = isDayOff(stripMarkup(rest)) && !(isLinked && namesOnlyOccasion(stripMarkup(rest)));
+  if (isNotice || (noMeetingPattern.test(rest) && !isLinked)) {
     session.title = stripMarkup(rest);
     session.isOff = true;
   } else if (

@@ -91,7 +91,7 @@ function keepCell(session: SessionDraft, { name, text }: ScheduleCell): void {
   session.keep(`${name}: ${splitCellLines(text).join("; ").trim()}`);
 }
 
-const vacancyPattern =
+export const vacancyPattern =
   /^\W*(?:(?:we |still )?(?:needs?|looking for|seeking) (?:an? )?(?:volunteer|presenter|speaker|lead(?:er)?)s?|(?:volunteer|presenter|speaker)s?(?: (?:needed|wanted|welcome)|\?)|unassigned|vacant|up for grabs|your name here)\W*$/i;
 
 /** A link to slides beside a name is not part of it. */

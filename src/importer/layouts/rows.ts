@@ -1,7 +1,7 @@
 // Turns the rows of a table into sessions: normally one each, but a row may continue the one above or hold two.
 import { weekdayPattern } from "../../reading/dates/parse-date-time";
 import { splitLeadingDate, containsOneDate, isOnlyDate } from "../../reading/dates/dated-text";
-import { isDayOff, mentionsNoMeeting } from "../../reading/dates/no-meeting";
+import { isDayOff, mentionsNoMeeting, namesOnlyOccasion } from "../../reading/dates/no-meeting";
 import type { PageDraft, SessionDraft } from "../draft";
 import { LimitError, sessionsMax, tooManySessions } from "../limits";
 import { type ColumnKind, normaliseColumnName } from "../text/column-names";
@@ -176,6 +176,14 @@ function meetingsIn(cells: readonly ScheduleCell[]): readonly (readonly Schedule
   return meetings.filter((meeting, at) => at === 0 || textOf(meeting, "date") !== "");
 }
 
+/** Whether a row has a presenter or a link, which makes even a subject such as "Passover" a meeting's. */
+const hasMeetingDetails = (cells: readonly ScheduleCell[]): boolean =>
+  cells.some(({ column, text }) =>
+    column === "presenter"
+      ? !isPlaceholder(text) && !mentionsNoMeeting(stripMarkup(text))
+      : /^(?:paper|topic|link)$/.test(column) && findLinks(text).length > 0,
+  );
+
 /** "Cancelled" in any cell, or a struck-out date, cancels a meeting. "Holiday party afterwards" does not. */
 function isOff(cells: readonly ScheduleCell[]): boolean {
   const filled = cells.filter((cell) => cell.column !== "date" && hasCellContent(cell));
@@ -183,9 +191,13 @@ function isOff(cells: readonly ScheduleCell[]): boolean {
     /^(?:true|yes|x)$/i.test(text) ? normaliseColumnName(name) : text;
   const isStruck = /^~~?[^~]+~~?$/.test(textOf(cells, "date"));
   const isOnlyReason = filled.length > 0 && filled.every(({ name }) => /^reason$/i.test(name));
-  if (isStruck || isOnlyReason || filled.some((cell) => isDayOff(stripMarkup(valueOf(cell))))) return true;
   const subjects = filled.filter(({ column, text }) => /^(?:paper|topic)$/.test(column) && !isPlaceholder(text));
-  const texts = (subjects.length > 0 ? subjects : filled).map(({ text }) => text);
+  const titles = hasMeetingDetails(filled) ? subjects.filter(({ text }) => namesOnlyOccasion(stripMarkup(text))) : [];
+  const isNotice = (cell: ScheduleCell): boolean => !titles.includes(cell) && isDayOff(stripMarkup(valueOf(cell)));
+  if (isStruck || isOnlyReason || filled.some(isNotice)) return true;
+  const texts = (subjects.length > 0 ? subjects : filled)
+    .filter((cell) => !titles.includes(cell))
+    .map(({ text }) => text);
   return (
     texts.every((text) => findLinks(text).length === 0) && texts.some((text) => mentionsNoMeeting(stripMarkup(text)))
   );

@@ -1,7 +1,7 @@
 // Reads talks whose date, speaker, title and room stand on consecutive lines, without labels. A name and a short title
-// look alike, so their order is decided once, from all the talks on the page.
+// look alike, so their usual order is decided from all the talks on the page.
 import { isOnlyDate, isOnlyTime } from "../../reading/dates/dated-text";
-import { isDayOff } from "../../reading/dates/no-meeting";
+import { isDayOff, namesOnlyOccasion } from "../../reading/dates/no-meeting";
 import { startsWithChapter } from "../books/chapter-text";
 import type { PageDraft } from "../draft";
 import { isKnownTitle } from "../known-titles";
@@ -98,9 +98,13 @@ export function findStackedTalks(page: PageDraft, from: number): ReadonlyMap<num
   return new Map(
     talks.flatMap((lines) => {
       const texts = textsOf(lines);
-      const speaker = texts.length === 2 ? texts[speakerAt] : texts.find(isName);
+      const usual = texts.length === 2 ? texts[speakerAt] : undefined;
+      const name = usual && isName(usual) ? usual : texts.find(isName);
+      // A short text that is not recognised as a name may still be one, such as a first name alone.
+      const speaker = usual && (!name || stripMarkup(usual.text).split(" ").length < 3) ? usual : name;
+      const isUnusual = name !== undefined && name !== usual;
       const sorted = lines.map((line): TalkLine => (line === speaker ? { ...line, column: "presenter" } : line));
-      return lines[0] ? [[lines[0].at, { lines: sorted, isGuess: !!speaker && (isGuess || texts.length < 2) }]] : [];
+      return lines[0] ? [[lines[0].at, { lines: sorted, isGuess: !!speaker && (isGuess || isUnusual) }]] : [];
     }),
   );
 }
@@ -109,7 +113,10 @@ export function findStackedTalks(page: PageDraft, from: number): ReadonlyMap<num
 export function readStackedTalk(page: PageDraft, from: number, { lines, isGuess }: StackedTalk): number {
   const to = (lines.at(-1)?.at ?? from) + 1;
   const session = page.addSession("", from, to);
-  const notice = lines.map(({ text }) => stripMarkup(text)).find(isDayOff);
+  const hasSpeaker = lines.some(({ column, text }) => column === "presenter" && !isDayOff(stripMarkup(text)));
+  const isTitle = ({ column, text }: TalkLine): boolean =>
+    hasSpeaker && column === "paper" && namesOnlyOccasion(stripMarkup(text));
+  const notice = lines.flatMap((line) => (isTitle(line) ? [] : stripMarkup(line.text))).find(isDayOff);
   const fields = lines.filter(({ column }) => (notice === undefined ? column !== "other" : column === "date"));
   readCells(
     session,

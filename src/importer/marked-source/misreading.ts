@@ -1,11 +1,14 @@
 // Recognises an import in which most meetings went wrong, so that it must not be saved.
 import { containsOneDate, isOnlyDate } from "../../reading/dates/dated-text";
+import { vacancyPattern } from "../layouts/row-cells";
 import type { GroupPage } from "../page";
 import { isProse, type MarkedLine, markLines, unreportedIn } from "./lines";
 import { pageRows } from "./rows";
 
 /** Fewer failures are quick to correct by hand. */
 const failuresMin = 4;
+/** Fewer open slots with a remark below them are common in a short season. */
+const emptiedMin = 3;
 /** A meeting's own text may mention this many other dates, such as deadlines. More mean that it swallowed meetings. */
 const otherDatesMax = 3;
 
@@ -27,9 +30,10 @@ function hasEmptiedMeetings(page: GroupPage, lines: readonly MarkedLine[]): bool
   const emptied = page.sessions.filter(({ isOpenSlot }, at) => {
     const last = page.sources[at]?.lines.findLast((index) => positions.has(index));
     const next = lines[(positions.get(last ?? -1) ?? NaN) + 1];
-    return isOpenSlot && next?.rows.length === 0 && !/^\s*#/.test(next.text) && unreportedIn(page, next).length > 0;
+    if (!isOpenSlot || next?.rows.length !== 0) return false;
+    return !/^\s*#/.test(next.text) && !vacancyPattern.test(next.text) && unreportedIn(page, next).length > 0;
   });
-  return emptied.length >= 2 && 2 * emptied.length > page.sessions.length;
+  return emptied.length >= emptiedMin && 2 * emptied.length > page.sessions.length;
 }
 
 /** Whether a page without dates has far more unused list items than meetings, as a project's README has. */

@@ -150,9 +150,34 @@ export function chronologicalOrder(parsed: readonly (PartialDate | undefined)[])
   return newestFirst ? order.toReversed() : order;
 }
 
+/** Returns roughly how many days earlier in the calendar year the second date is. */
+const stepBack = (first: PartialDate, second: PartialDate): number =>
+  (first.month - second.month) * 31 + first.day - second.day;
+
 /** Whether New Year lies between two consecutive dates without a year. */
-export const crossesNewYear = (earlier: PartialDate, later: PartialDate): boolean =>
-  (earlier.month - later.month) * 31 + earlier.day - later.day > 180;
+export const crossesNewYear = (earlier: PartialDate, later: PartialDate): boolean => stepBack(earlier, later) > 180;
+
+/** Whether two consecutive dates could equally be out of order, or on either side of New Year and a long gap. */
+const mayCrossNewYear = (earlier: PartialDate, later: PartialDate): boolean =>
+  stepBack(earlier, later) > 90 && !crossesNewYear(earlier, later);
+
+/** Returns the dates that begin a year. Up to the first date that has a year, the dates are taken to be in order. */
+function findYearStarts(dates: readonly PartialDate[]): ReadonlySet<PartialDate> {
+  const anchor = dates.findIndex(({ year }) => year !== undefined);
+  return new Set(
+    dates.filter((date, at) => {
+      const previous = dates[at - 1] ?? date;
+      return crossesNewYear(previous, date) || (at <= anchor && mayCrossNewYear(previous, date));
+    }),
+  );
+}
+
+/** Returns a date from each pair that may lie on either side of New Year, unless both have a year. */
+const findDoubtfulYears = (dates: readonly PartialDate[]): readonly PartialDate[] =>
+  dates.flatMap((date, at) => {
+    const previous = dates[at - 1] ?? date;
+    return (mayCrossNewYear(previous, date) && [date, previous].find(({ year }) => year === undefined)) || [];
+  });
 
 /**
  * Returns the year of the earliest date, counting backwards from the first date that has a year. A page's year takes
@@ -162,26 +187,21 @@ function startingYear(dates: readonly PartialDate[], pageYear: number | undefine
   const anchor = dates.findIndex(({ year }) => year !== undefined);
   const known = dates[anchor]?.year;
   if (known === undefined || (pageYear ?? known) !== known) return pageYear;
-  return known - dates.slice(0, anchor).filter((date, at) => crossesNewYear(date, dates[at + 1] ?? date)).length;
+  return known - findYearStarts(dates.slice(0, anchor + 1)).size;
 }
 
 /** Reads meetings in page order, which may be newest first. Dates without a year roll over at New Year. */
 export function parseMeetings(texts: readonly string[], dates: DateContext): readonly ParsedMeeting[] {
   const parsed = texts.map((text) => parseDateTime(splitByZone(text)[0] ?? "", dates.dayFirst).days[0]);
   const order = chronologicalOrder(parsed);
-  let year = startingYear(
-    order.flatMap((at) => parsed[at] ?? []),
-    dates.year,
-  );
-  let last = undefined as PartialDate | undefined;
+  const ordered = order.flatMap((at) => parsed[at] ?? []);
+  const [yearStarts, doubtful] = [findYearStarts(ordered), findDoubtfulYears(ordered)];
+  let year = startingYear(ordered, dates.year);
   const found = new Map<number, ParsedMeeting>();
   for (const [position, at] of order.entries()) {
     const one = parsed[at];
-    if (one !== undefined) {
-      if (one.year !== undefined) year = one.year;
-      else if (year !== undefined && last !== undefined && crossesNewYear(last, one)) year++;
-      last = one;
-    }
+    if (one?.year !== undefined) year = one.year;
+    else if (year !== undefined && one !== undefined && yearStarts.has(one)) year++;
     const context = { ...dates, year };
     const flexible = parseMeeting(texts[at] ?? "", context);
     const next = parseMeeting(texts[order[position + 1] ?? at] ?? "", context);
@@ -189,7 +209,9 @@ export function parseMeetings(texts: readonly string[], dates: DateContext): rea
     const isStray =
       yearOf(flexible) < (year ?? 0) && yearOf(next) === year && dayMs(next) - dayMs(flexible) > 180 * 86_400_000;
     const result = isStray ? parseMeeting(texts[at] ?? "", { ...context, isYearSure: true }) : flexible;
-    found.set(at, result);
+    const isDoubtful = one !== undefined && doubtful.includes(one) && result.meeting !== undefined;
+    const doubt = `The dates go back by several months here, and this one was put in ${yearOf(result)}. Check the year.`;
+    found.set(at, isDoubtful ? { ...result, warning: result.warning ?? doubt } : result);
     // Matching the weekday may have advanced the year.
     if (one?.year === undefined && result.meeting !== undefined)
       year = Math.max(year ?? 0, Number(result.meeting.slice(0, 4)));

@@ -12,18 +12,24 @@ const period =
   "spring|winter|summer|fall|autumn|holiday|festive|(?:mid[ -]?)?(?:semester|term)|reading week|end[ -]of[ -](?:year|term)|year[ -]end|exam|conference";
 const occasion = `(?:${festival}|${period})`;
 const reasonPatterns = [
-  `(?:${occasion}(?: ?[/&] ?| and ))?${occasion} (?:break|holidays?|vacation|recess|closure)|(?:(?:bank|public|national|university) )?holidays?|recess`,
+  `(?:${occasion}(?: ?[/&] ?| and ))?${occasion} (?:break|holidays?|vacation|recess)|(?:(?:bank|public|national|university) )?holidays?|recess`,
   "finals week|(?:memorial|labou?r|veterans|presidents['’]?|mlk) day",
   "ferien|feiertag|vacances|jour férié|feriados?|vacaciones|férias|recesso",
 ].join("|");
 
 export const noMeetingPattern = new RegExp(`(?<!\\p{L})(?:${cancellationPatterns}|${reasonPatterns})(?!\\p{L})`, "iu");
 
+const calledOffWords = "off|skip|adjourned|postponed";
+
 /** Phrases that indicate a day off only if they are the entire text. */
 const dayOff = new RegExp(
-  String.raw`^(?:(?:\S+ )?break(?: week| \(.*\))?|off|skip|adjourned|postponed|vacation|reading week|finals(?: week)?|exams?(?: week)?|good friday|easter monday|christmas (?:day|eve)|${festival})$`,
+  String.raw`^(?:(?:short |study )?break(?: week| \(.*\))?|${calledOffWords}|${occasion} closure|vacation|reading week|finals(?: week)?|exams?(?: week)?|good friday|easter monday|christmas (?:day|eve)|${festival})$`,
   "i",
 );
+
+/** Capitals tell the day off in "SOSP break" or "Eid" from the titles "Prison Break" and "EID". */
+const isDayOffPhrase = (text: string): boolean =>
+  /^\p{Lu}\p{Ll}*\p{Lu}\S* [Bb]reak(?: week| \(.*\))?$/u.test(text) || (dayOff.test(text) && text !== "EID");
 
 /** Phrases that may be followed by a reason, as in "Week off (conference)". */
 const dayOffWithReason =
@@ -37,7 +43,7 @@ export function isDayOff(text: string): boolean {
     .replace(/^(?:(?:session|week|meeting)\s+\d+|n\/a)\s*[:.–—-]?\s*/i, "")
     .replace(/\p{Extended_Pictographic}|^[\s–—-]+|[\s–—-]+$/gu, "")
     .trim();
-  if (dayOff.test(bare) || dayOffWithReason.test(bare) || explainedCancellation.test(bare)) return true;
+  if (isDayOffPhrase(bare) || dayOffWithReason.test(bare) || explainedCancellation.test(bare)) return true;
   const found = noMeetingPattern.exec(bare);
   return (
     found !== null && !/\p{L}/u.test(bare.replace(/\([^()]*\)/g, "").replace(new RegExp(noMeetingPattern, "giu"), ""))
@@ -46,7 +52,15 @@ export function isDayOff(text: string): boolean {
 
 /** Like `isDayOff`, but also accepts longer text, such as "No reading group this week". */
 export const mentionsNoMeeting = (text: string): boolean =>
-  [noMeetingPattern, dayOff, dayOffWithReason].some((pattern) => pattern.test(text));
+  noMeetingPattern.test(text) || isDayOffPhrase(text) || dayOffWithReason.test(text);
+
+const calledOff = new RegExp(
+  `(?<!\\p{L})(?:${cancellationPatterns}|${calledOffWords}|skipping)(?!\\p{L})|^break$`,
+  "iu",
+);
+
+/** Whether a notice only names an occasion, such as "Passover", and so could also be a paper's title. */
+export const namesOnlyOccasion = (text: string): boolean => mentionsNoMeeting(text) && !calledOff.test(text);
 
 /** Extracts "winter break" from "no meeting (winter break)". */
 export function cancellationReason(text: string): string {

@@ -20,6 +20,15 @@ it.each([
 });
 
 it.each([
+  [["10 Nov", "17 Nov", "1 Jun 2027", "8 Jun"], "2026-11-10 2026-11-17 2027-06-01 2027-06-08"],
+  [["10 Nov", "17 Nov", "1 Jun", "8 Jun 2027"], "2026-11-10 2026-11-17 2027-06-01 2027-06-08"],
+  [["10 Nov 2026", "17 Nov", "1 Jun", "8 Jun"], "2026-06-01 2026-06-08 2026-11-10 2026-11-17"],
+])("warns of the year where %j step back by several months", (dates, expected) => {
+  expect(daysOf(sheet(dates))).toBe(expected);
+  expect(read(sheet(dates)).sources.filter(({ warning }) => warning?.includes("Check the year"))).toHaveLength(1);
+});
+
+it.each([
   [["16 Jan", "23 Jan"], "2027-01-16 2027-01-23"],
   [["7 Mar", "14 Mar"], "2027-03-07 2027-03-14"],
   [["19 Dec", "2 Jan", "16 Jan"], "2026-12-19 2027-01-02 2027-01-16"],
@@ -35,9 +44,34 @@ it.each(["Xmas break", "New Year break", "Christmas/New Year break", "SOSP break
   },
 );
 
-it("takes a title that ends in “Break” for a paper", () => {
-  expect(read("Date,Paper\n2026-12-16,Raft\n2026-12-23,When Clocks Break").sessions).toHaveLength(2);
+it.each(["When Clocks Break", "Clocks Break", "Prison Break", "EID", "Term Closure in Rewriting"])(
+  "takes the title “%s” for a paper",
+  (title) => {
+    expect(read(`Date,Paper\n2026-12-16,Raft\n2026-12-23,${title}`).sessions).toHaveLength(2);
+  },
+);
+
+const secondRow = (cells: string): string => `Date,Paper,Presenter,Link\n2026-12-16,Raft,,\n2026-12-23,${cells}`;
+
+it.each([
+  ["a presenter", secondRow("Passover,Member Alpha,")],
+  ["a link", secondRow("Passover,,https://p.example/p.pdf")],
+  ["a link in a list", "- 16 December 2026: Raft\n- 23 December 2026: [Passover](https://p.example/p.pdf)"],
+  [
+    "a speaker on its own line",
+    "16 December 2026\nMember Alpha\nLogs of the sea\n\n23 December 2026\nMember Beta\nPassover",
+  ],
+])("keeps a meeting that is named like a holiday but has %s, and warns", (_, text) => {
+  const { sessions, sources } = read(text);
+  expect([sessions[1]?.title, sources[1]?.warning]).toEqual(["Passover", expect.stringMatching(/takes place/)]);
 });
+
+it.each(["Cancelled,Member Alpha,", "Postponed,Member Alpha,", "Eid,TBD,", "Winter closure,,", "Easter,Holiday,"])(
+  "takes the row “%s” for a day off",
+  (cells) => {
+    expect(read(secondRow(cells)).cancelled).toHaveLength(1);
+  },
+);
 
 const main = [
   "title: Berths by Vote",
@@ -60,6 +94,14 @@ it.each([
   ]);
   expect(paper?.kept).toEqual([]);
   expect(lecture).toMatchObject({ title: "Harbours", readings: [{ role: "primary", title: "Fares Without a Plan" }] });
+});
+
+it.each([
+  ["a sheet", "Date,Title,Venue,Readings\n2027-02-03,Harbours,Room 101,Fares Without a Plan"],
+  ["a data file", entry("2027-02-03", ["title: Harbours", "venue: Room 101", ...further])],
+])("does not take the topic in %s for a paper because it has a venue", (_, text) => {
+  const readings = [{ role: "primary", title: "Fares Without a Plan" }];
+  expect(read(text).sessions).toMatchObject([{ title: "Harbours", readings }]);
 });
 
 it("gives a sheet's authors to the column of readings that they follow", () => {
@@ -96,6 +138,22 @@ it.each<[string, (talk: Talk) => string]>([
     talks.map(([date, ...rest]) => [`2027-01-${date.split(" ")[0]?.padStart(2, "0")}`, ...rest]),
   );
   expect(describeMisreading(page)).toBeUndefined();
+});
+
+it("finds the speaker of a talk that alone has its title first, and warns", () => {
+  const odd = ["26 January 2027", "A new file system for boats", "Member Delta", "Room 2"];
+  const { sessions, sources } = read([...talks, odd].map((talk) => `### ${talk.join("\n")}`).join("\n\n"));
+  expect(sessions[3]).toMatchObject({ title: "A new file system for boats", presenter: "Member Delta" });
+  expect(sources[3]?.warning).toMatch(/“Member Delta” was taken for the presenter/);
+});
+
+it.each([
+  [2, "volunteer needed"],
+  [4, "volunteer needed"],
+  [2, "ask at the harbour office"],
+])("accepts one paper and %d open dates with “%s”", (count, notice) => {
+  const open = Array.from({ length: count }, (_, at) => `- ${10 + at} February 2027:\n${notice}\n`);
+  expect(describeMisreading(read(`# Club\n\n- 3 February 2027: Raft\n${open.join("\n")}`))).toBeUndefined();
 });
 
 it("warns if a talk's speaker and title could be either way round", () => {

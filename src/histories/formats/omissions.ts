@@ -3,12 +3,12 @@
 import { isObject } from "../../base/json";
 import type { JsonValue } from "../history";
 import type { ParsedHistory, RecordedEvent } from "./events";
-import { normalizeFieldName } from "./json-fields";
+import { findField, normalizeFieldName } from "./json-fields";
 
 /** Fields that only label an operation, say where or how it was sent, or repeat its times. */
 const annotations: ReadonlySet<string> = new Set(
   [
-    "id opid requestid index seq line about name title description note notes comment debug metadata $schema",
+    "id opid requestid index seq line about title description note notes comment debug metadata $schema",
     "node server host replica endpoint latency duration elapsed subvia pollms",
   ].flatMap((names) => names.split(" ")),
 );
@@ -31,19 +31,46 @@ export function findUnknownField(data: unknown, known: readonly string[], line?:
   return name === undefined ? undefined : describeField(name, line);
 }
 
+/** Describes an `id` that is among the `seen` ones, and so may name a register instead of an operation, or adds it. */
+export function findRepeatedId(data: unknown, seen: Set<string>, line: number): string | undefined {
+  const id = findField(data, "id");
+  if (isBlank(id)) return undefined;
+  const key = JSON.stringify(id);
+  if (seen.has(key)) return describeField("id", line);
+  seen.add(key);
+  return undefined;
+}
+
+const failureName = /err|exception|fail|time(?:d)?out|unknown|indeterminate|abort|cancel/;
+
+function mayReportFailure(field: string, value: unknown): boolean {
+  const name = normalizeFieldName(field).replace(/\?$/, "");
+  if (failureName.test(name)) return Boolean(value);
+  return (
+    /^(?:ok|success|status|outcome)$/.test(name) &&
+    !isBlank(value) &&
+    !/^:?(?:true|ok|success|200)$/i.test(String(value))
+  );
+}
+
 /**
  * Judges the fields of a Jepsen event other than its standard ones. Those of a failure only explain it. Jepsen numbers
- * its own events, and its clients annotate their responses freely, so a numbered response is doubted only for an error.
+ * its own events, and its clients annotate their responses freely, so a numbered response is doubted only for a field
+ * that may report a failure. `seenIds` holds the ids of the earlier invocations.
  */
 export function findUnknownEventField(
   { type, line }: Pick<RecordedEvent, "type" | "line">,
   extra: Readonly<Record<string, unknown>>,
   isNumbered: boolean,
+  seenIds: Set<string>,
 ): string | undefined {
   if (type === "fail" || type === "info") return undefined;
   const error = errorFields.find((name) => extra[name]);
   if (error !== undefined) return describeErrorInSuccess(error, line);
-  return type === "ok" && isNumbered ? undefined : findUnknownField(extra, errorFields, line);
+  if (type === "invoke") return findUnknownField(extra, errorFields, line) ?? findRepeatedId(extra, seenIds, line);
+  if (!isNumbered) return findUnknownField(extra, errorFields, line);
+  const failure = Object.keys(extra).find((name) => mayReportFailure(name, extra[name]));
+  return failure === undefined ? undefined : describeErrorInSuccess(failure, line);
 }
 
 export const describeErrorInSuccess = (field: string, line: number): string =>

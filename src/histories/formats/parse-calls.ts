@@ -15,7 +15,7 @@ import {
   withUniformShape,
 } from "../history";
 import { findField, normalizeFieldName } from "./json-fields";
-import { findUnknownField, keyFields } from "./omissions";
+import { findRepeatedId, findUnknownField, keyFields } from "./omissions";
 import { etcdOperations, isEtcdRequest } from "./parse-etcd";
 
 const startFields = ["call", "start", "starttime", "begin"];
@@ -39,13 +39,18 @@ export const isCallRecord = (data: JsonObject): boolean =>
 export function parseCallRecords(list: readonly unknown[], lines: readonly number[]): ParseResult {
   const history: Operation[] = [];
   const lineOf: number[] = [];
+  const [recordIds, requestIds] = [new Set<string>(), new Set<string>()];
   let omittedCount = 0;
   let omission: string | undefined;
   for (const [index, data] of list.entries()) {
     const line = lines[index] ?? 1;
     const isEtcd = isEtcdRequest(findField(data, "input"));
     const operations = isEtcd ? etcdOperations(data, history) : parseRecord(data);
-    if (!isEtcd) omission ??= findOmission(data, line);
+    if (!isEtcd)
+      omission ??=
+        findOmission(data, line) ??
+        findRepeatedId(data, recordIds, line) ??
+        findRepeatedId(findField(data, "input"), requestIds, line);
     if (typeof operations === "string") return errorAtLine(line, operations);
     if (operations.length === 0) omittedCount++;
     for (const operation of operations) {

@@ -12,8 +12,9 @@ export function parseEdnHistory(text: string): ParseResult {
   // Intern the names, because millions of events share a few processes and operations.
   const nameProcess = memoize(processName);
   const nameOperation = memoize((form) => nameOf(form) ?? "");
+  const ids = new Set<string>();
   const problem = forEachEdnValue(text, (form, line) => {
-    const event = parseEvent(form, line, nameProcess, nameOperation);
+    const event = parseEvent(form, line, nameProcess, nameOperation, ids);
     if (typeof event === "string") return event;
     events.push(event);
     return undefined;
@@ -45,6 +46,7 @@ function parseEvent(
   line: number,
   nameProcess: NameOfForm,
   nameOperation: NameOfForm,
+  seenIds: Set<string>,
 ): RecordedEvent | string {
   const map = asMap(form);
   if (map === undefined) return "Every operation must be a map.";
@@ -110,7 +112,7 @@ function parseEvent(
     value: entry.value,
     time: typeof time === "number" ? time : undefined,
     isFinal: final === true,
-    omission: extra && findUnknownEventField({ type: eventType, line }, extra, isNumbered),
+    omission: extra && findUnknownEventField({ type: eventType, line }, extra, isNumbered, seenIds),
   };
 }
 

@@ -23,6 +23,7 @@ import { scanJsonLines } from "./json-lines";
 import {
   describeErrorInSuccess,
   errorFields,
+  findRepeatedId,
   findUnknownEventField,
   findUnknownField,
   isBlank,
@@ -55,12 +56,13 @@ function parseItems(items: JsonItems): ParseResult {
   if (list.length > 0 && !list.some((item) => isObject(item) && ("process" in item || "kind" in item)))
     return errorAtLine(lines[0] ?? 1, unknownFormat.problem);
   const history: Operation[] = [];
+  const ids = new Set<string>();
   let omission: string | undefined;
   for (const [index, item] of list.entries()) {
     const operation = parseOperation(item);
     if (typeof operation === "string") return errorAtLine(lines[index] ?? 1, upperFirst(operation));
     history.push(operation);
-    omission ??= findOmission(item as JsonObject, lines[index] ?? 1);
+    omission ??= findOmission(item as JsonObject, lines[index] ?? 1) ?? findRepeatedId(item, ids, lines[index] ?? 1);
   }
   if (history.length === 0) return { problem: "No operations found." };
   const problem = findMalformedOperation(history);
@@ -109,7 +111,8 @@ function parseDocument(text: string): JsonItems | { readonly problem: string; re
     };
   }
   const initial = isObject(data) ? data["initial"] : undefined;
-  const omission = isObject(data) && !isEvent(data) ? findUnknownField(data, ["operations", "initial"]) : undefined;
+  const omission =
+    isObject(data) && !isEvent(data) ? findUnknownField(data, ["operations", "initial", "name"]) : undefined;
   return { list, lines: scanned.lines, omission, ...(initial === undefined ? {} : { initial: initial as JsonValue }) };
 }
 
@@ -122,6 +125,7 @@ const eventType = (type: unknown): RecordedEvent["type"] | undefined =>
 
 function parseEvents({ list, lines }: JsonItems): ParseResult {
   const events: RecordedEvent[] = [];
+  const ids = new Set<string>();
   for (const [index, item] of list.entries()) {
     const line = lines[index] ?? 1;
     if (!isObject(item)) return errorAtLine(line, "Every event must be a map.");
@@ -139,7 +143,7 @@ function parseEvents({ list, lines }: JsonItems): ParseResult {
       value: (value ?? null) as JsonValue,
       time: typeof time === "number" ? time : undefined,
       ...(isFinal === true || final === true ? { isFinal: true } : {}),
-      omission: findUnknownEventField({ type: parsedType, line }, extra, "index" in item),
+      omission: findUnknownEventField({ type: parsedType, line }, extra, "index" in item, ids),
     });
   }
   return interpretEvents(events);

@@ -464,6 +464,28 @@ describe("history with parts that could be overlooked", () => {
     expect(check(format("shard")).out + check(format("shard"), { model: "all" }).out).not.toMatch(/violated|holds/);
   });
 
+  it.each(Object.entries(formats))("doubts a name or a repeated id, which may be a key (%s)", (_, format) => {
+    for (const field of ["name", "id"])
+      expect(check(format(field))).toMatchObject({ code: 2, out: expect.stringContaining(`“${field}”`) });
+  });
+
+  it("skips the name of a whole history, and ids that number its operations", () => {
+    const operations = [write, overwrite, read].map((each, id) => ({ ...each, id }));
+    const paired = events("node").map((each, at) => ({ ...each, id: at >> 1 }));
+    expect([{ name: "run", operations }, paired].map((each) => check(JSON.stringify(each)).code)).toEqual([1, 1]);
+  });
+
+  it.each([
+    [{ timeout: true }, 2],
+    [{ "timed-out?": true }, 2],
+    [{ success: false }, 2],
+    [{ status: 504 }, 2],
+    [{ timeout: false, status: 200, leader: "n1" }, 1],
+  ])("judges a numbered response with %j by whether that may report a failure", (extra, code) => {
+    const numbered = events("node").map((each, index) => ({ ...each, index, ...(index === 5 && extra) }));
+    expect(check(JSON.stringify(numbered)).code).toBe(code);
+  });
+
   it("takes an operation with an error for indeterminate, unless it claims to have succeeded", () => {
     const timedOut = { ...read, output: null, error: "timeout" };
     expect(check(JSON.stringify([write, timedOut]))).toMatchObject({

@@ -1,6 +1,7 @@
 // The format of the anchors file: JSON beside the Markdown that records what each note is attached to, in the terms of
 // the W3C annotation model. Unknown fields are preserved. Each anchor is one line, so that Git merges them whole.
-// A deleted note leaves a tombstone in place of its anchor, so that a merge does not bring it back.
+// A deleted note leaves a tombstone in place of its anchor, so that a merge does not bring it back. Anchors and
+// tombstones count how often their note has been restored, so that a tombstone from before a restoration is ignored.
 import { isObject, type JsonObject, parseJson, stringOrEmpty } from "../../base/json";
 import { memoize } from "../../base/maps";
 import { findMergeConflicts, keepFirstSides, keepSecondSides } from "../markdown/conflict";
@@ -57,8 +58,9 @@ export function parseAnchorsFile(text: string): AnchorsFile | undefined {
   // The Markdown may have the same conflict, whose merge needs both a note's anchor and its tombstone.
   const merged = withMissingAnchors(ours, theirs);
   const notes = Object.entries(entries(merged)).map(([id, entry]) => {
-    const deleted = tombstoneOf(ours, id) ?? tombstoneOf(theirs, id);
-    return [id, deleted !== undefined && isObject(entry) ? { ...entry, deleted } : entry];
+    const [deleted] = currentTombstones([ours, theirs], id);
+    const restored = restoreCountIn([ours, theirs], id) || undefined;
+    return [id, deleted !== undefined && isObject(entry) ? { ...entry, deleted, restored } : entry];
   });
   return { ...merged, notes: Object.fromEntries(notes) };
 }
@@ -196,9 +198,10 @@ export function withAnchors(
 function entryOf(anchor: NoteAnchor, existing: unknown): JsonObject {
   const old = isObject(existing) ? existing : {};
   const oldTarget = isObject(old["target"]) ? old["target"] : {};
-  const { cited: _, deleted: __, ...rest } = old;
+  const { cited: _, deleted, ...rest } = old;
   return {
     ...rest,
+    ...(deleted === undefined ? {} : { restored: restoreCountOf(old) + 1 }),
     ...(anchor.cited ? { cited: citationAnchorToJson(anchor.cited) } : {}),
     ...(anchor.kind === undefined ? {} : { motivation: annotationMotivations[anchor.kind] }),
     ...(anchor.colour === undefined ? {} : { colour: anchor.colour }),
@@ -219,13 +222,35 @@ export function withoutAnchor(file: AnchorsFile, id: string): AnchorsFile {
 /** Replaces a note's anchor with a tombstone, which holds a fingerprint of the note as it was deleted. */
 export const withTombstone = (file: AnchorsFile, id: string, fingerprint: string): AnchorsFile => ({
   ...file,
-  notes: { ...entries(file), [id]: { deleted: fingerprint } },
+  notes: { ...entries(file), [id]: { deleted: fingerprint, restored: restoreCountIn([file], id) || undefined } },
 });
 
 /** Returns the fingerprint with which a note was deleted. */
 export function tombstoneOf(file: AnchorsFile, id: string): string | undefined {
   const entry = entries(file)[id];
   return (isObject(entry) && stringOrEmpty(entry["deleted"])) || undefined;
+}
+
+const restoreCountOf = (entry: unknown): number => (isObject(entry) ? offsetFrom(entry["restored"]) : 0);
+
+const restoreCountIn = (files: readonly AnchorsFile[], id: string): number =>
+  Math.max(0, ...files.map((file) => restoreCountOf(entries(file)[id])));
+
+/** Returns the fingerprints of a note's tombstones in versions of one file, except those that a restoration followed. */
+export function currentTombstones(files: readonly AnchorsFile[], id: string): readonly string[] {
+  const latest = restoreCountIn(files, id);
+  return files.flatMap((file) => (restoreCountIn([file], id) === latest && tombstoneOf(file, id)) || []);
+}
+
+/** Counts a restoration for each anchor in `text` that replaces a tombstone in `previous`, and lowers no count. */
+export function withRestorationsCounted(text: string, previous: string): string {
+  const [file, before] = [parseAnchorsFile(text), parseAnchorsFile(previous)];
+  if (!file || !before) return text;
+  const notes = Object.entries(entries(file)).map(([id, entry]) => {
+    const restored = restoreCountIn([before], id) + Number(isTombstone(entries(before)[id]) && !isTombstone(entry));
+    return [id, isObject(entry) && restored > restoreCountOf(entry) ? { ...entry, restored } : entry];
+  });
+  return serializeAnchorsFile({ ...file, notes: Object.fromEntries(notes) });
 }
 
 const isTombstone = (entry: unknown): boolean => isObject(entry) && "deleted" in entry && !("target" in entry);

@@ -6,7 +6,7 @@ import { readBlocks, splitIntoLines } from "../markdown/block-model";
 import { outsideComments } from "../publishing/comments";
 import { isPrivateNote, withCoverAsTag } from "../publishing/privacy";
 import { isSummary, type Note, sameCitation } from "../model/note";
-import { type AnchorsFile, tombstoneOf } from "./anchors-file";
+import { type AnchorsFile, currentTombstones } from "./anchors-file";
 import type { NoteFields } from "./note-change";
 
 interface CopyChanges {
@@ -26,7 +26,7 @@ export const deletedElsewhere = (
 ): readonly Note[] =>
   notes.filter(
     (note) =>
-      anchors.some((file) => tombstoneOf(file, note.id) === fingerprintOf(note)) &&
+      currentTombstones(anchors, note.id).some((fingerprint) => fingerprint === fingerprintOf(note)) &&
       !others.some(({ id }) => id === note.id),
   );
 

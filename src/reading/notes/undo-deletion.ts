@@ -1,5 +1,5 @@
 // Undoes a note's deletion byte for byte. Adding the note again would lose its place and the reader's own markup.
-import { mergeMissingAnchors } from "./anchors-file";
+import { mergeMissingAnchors, withRestorationsCounted } from "./anchors-file";
 import { type Note, sameCitation } from "../model/note";
 import type { AddedNote } from "./note-change";
 import type { NoteFileContents } from "./notes";
@@ -21,5 +21,6 @@ export function undoDeletion(
     (["id", "kind", "done", "colour", "body"] as const).every((field) => added[field] === note[field]) &&
     sameCitation(added.citation, note.citation);
   if (!isSame || texts.markdown !== after) return undefined;
-  return { markdown: before.markdown, anchors: mergeMissingAnchors(texts.anchors, before.anchors) };
+  const anchors = withRestorationsCounted(mergeMissingAnchors(texts.anchors, before.anchors), texts.anchors);
+  return { markdown: before.markdown, anchors };
 }

@@ -4,6 +4,7 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import { FileRepairs } from "../../../src/host/notes/file-repairs";
 import { FileTroubles } from "../../../src/host/notes/file-troubles";
 import { withAnchorsFields } from "../../../src/reading/notes/anchors-file";
+import type { NoteChange } from "../../../src/reading/notes/note-change";
 import { addNotes, type NewNote } from "../../../src/reading/notes/notes";
 import { Uri } from "../../stand-in/basics";
 import { fake } from "../../stand-in/fake";
@@ -324,6 +325,50 @@ describe("a note that one computer has deleted", () => {
     const { report, bodies } = await start({ ...(await afterDeleting()), ...edited });
     await report(["Merge"]);
     expect(await bodies()).toEqual(["First", "Second thoughts"]);
+  });
+
+  /** Returns the files after further changes to them. */
+  async function afterChanges(texts: Record<string, string>, ...changes: readonly NoteChange[]) {
+    const { store, entry, files, textAt } = await start(texts);
+    for (const change of changes) await store.change(entry, files.personal, change);
+    return { [markdown]: textAt(markdown)!, [anchors]: textAt(anchors)! };
+  }
+
+  type Texts = Record<string, string>;
+  const withCopy = (winner: Texts, loser: Texts): Texts => ({
+    ...winner,
+    ...Object.fromEntries([markdown, anchors].map((path) => [asCopy(path), loser[path]!])),
+  });
+  const inGit = (ours: Texts, theirs: Texts): Texts =>
+    Object.fromEntries(
+      [markdown, anchors].map((path) => [path, `<<<<<<< ours\n${ours[path]}=======\n${theirs[path]}>>>>>>> theirs\n`]),
+    );
+
+  describe.each([
+    ["a conflict copy", withCopy],
+    ["a Git conflict", inGit],
+  ])("in %s", (_, conflictOf) => {
+    async function expectMerged(one: Texts, other: Texts, expected: readonly string[]): Promise<void> {
+      for (const texts of [conflictOf(one, other), conflictOf(other, one)]) {
+        const { report, bodies } = await start(texts);
+        await report(["Merge"]);
+        expect(await bodies()).toEqual(expected);
+      }
+    }
+
+    it.each([
+      ["at once", () => afterDeleting(true)],
+      ["after a restart", async () => afterChanges(await afterDeleting(), { kind: "add", note: second })],
+    ])("stays if it was restored %s, although the other computer has its tombstone", async (_when, restore) => {
+      const stale = await afterChanges(await afterDeleting(), { kind: "add", note: third });
+      await expectMerged(await restore(), stale, ["First", "Second", "Third"]);
+    });
+
+    it("stays deleted if it was restored and then deleted again", async () => {
+      const restored = await afterDeleting(true);
+      const deleted = await afterChanges(restored, { kind: "delete", id: second.id });
+      await expectMerged(deleted, await afterChanges(restored, { kind: "add", note: third }), ["First", "Third"]);
+    });
   });
 
   it("is not deleted again once that has been undone", async () => {

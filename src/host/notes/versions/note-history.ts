@@ -1,6 +1,6 @@
 // Records the versions of notes files as they change, and restores one.
 import type * as vscode from "vscode";
-import { mergeMissingAnchors, parseAnchorsFile } from "../../../reading/notes/anchors-file";
+import { mergeMissingAnchors, parseAnchorsFile, withRestorationsCounted } from "../../../reading/notes/anchors-file";
 import { fileIdIn } from "../../../reading/notes/file-identity";
 import type { NoteFileContents } from "../../../reading/notes/notes";
 import { mayHaveNotes } from "../../../reading/notes/notes-file";
@@ -48,7 +48,7 @@ export class NoteHistory implements vscode.Disposable {
     return this.#pairs.guard(markdown, async () => {
       await this.#files.change(anchors, (text) =>
         parseAnchorsFile(text) && parseAnchorsFile(contents.anchors)
-          ? mergeMissingAnchors(contents.anchors, text)
+          ? withRestorationsCounted(mergeMissingAnchors(contents.anchors, text), text)
           : text,
       );
       await this.#files.change(markdown, async (text) => {

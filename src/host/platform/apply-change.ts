@@ -1,6 +1,6 @@
 // Changes a text file that another window or an editor may be changing too. A change is an idempotent function of the
 // text. It is applied to the current content, and retried until the file reflects it.
-import { readWhenStable, replaceIfUnchanged, retryWhileInUse, type SharedFile } from "./atomic-write";
+import { readWhenStable, replaceIfUnchanged, retryWhileInUse, type SharedFile, whileLocked } from "./atomic-write";
 import { errorWithRemedy } from "../../base/save-error";
 
 /** Maps a file's text to its new text. Receives an empty string if the file does not exist. */
@@ -48,9 +48,13 @@ async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<v
     // An editor that has not caught up with the disk could not save.
     const document = file.dirtyDocument() ?? (visible?.text() === before ? visible : undefined);
     if (document) {
-      const outcome = await changeDocument(document, change);
-      if (outcome === "saved") return file.onRead(document.text());
-      if (outcome === "outdated") continue;
+      const outcome = await whileLocked(file, before, () => changeDocument(document, change));
+      if (outcome === undefined) await file.sleep(backoffMs() * (attempt + 1));
+      if (outcome === undefined || outcome === "outdated") continue;
+      if (outcome !== "refused") {
+        if (await isOnDisk(file, document, outcome.saved)) return file.onRead(document.text());
+        continue;
+      }
       if (++refusals === refusalsMax)
         throw errorWithRemedy(
           "The file has unsaved edits that could not be saved. Save it in its editor, then try again.",
@@ -78,16 +82,27 @@ async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<v
   throw errorWithRemedy("Another program keeps changing this file. Close that program, then try again.");
 }
 
+/** Verifies an editor's save. Later typing or a formatter may have changed the `saved` text. */
+async function isOnDisk(file: ChangeTarget, document: OpenDocument, saved: string): Promise<boolean> {
+  if (file.dirtyDocument()) return true;
+  const text = await readWhenStable(file);
+  return text === saved || text === document.text();
+}
+
 const backoffMs = (): number => (crypto.getRandomValues(new Uint8Array(1))[0] ?? 0) / 8;
 
 /**
  * Replacing a file under unsaved edits, or just before the first of them, would cause a save conflict. The change is
  * therefore made in the editor, and saved with those edits.
  */
-async function changeDocument(document: OpenDocument, change: Change): Promise<"saved" | "outdated" | "refused"> {
+async function changeDocument(
+  document: OpenDocument,
+  change: Change,
+): Promise<{ readonly saved: string } | "outdated" | "refused"> {
   const before = document.text();
   const after = await change(before);
   if (document.text() !== before) return "outdated";
   if (after !== before && !(await document.replace(after))) return document.text() === before ? "refused" : "outdated";
-  return (await document.save()) ? "saved" : "refused";
+  const saved = document.text();
+  return (await document.save()) ? { saved } : "refused";
 }

@@ -95,6 +95,28 @@ export async function replaceIfUnchanged(file: SharedFile, before: string, after
   });
 }
 
+/**
+ * Holds the lock while `write` saves the file by other means. Returns undefined, without calling `write`, if another
+ * writer holds the lock, or if `before` is given and the file no longer contains it.
+ */
+export async function whileLocked<T>(
+  file: SharedFile,
+  before: string | undefined,
+  write: () => Promise<T>,
+): Promise<T | undefined> {
+  // A draft would recreate the folder of a missing file, which `write` may yet refuse to do.
+  if ((await file.folder.stat(file.name)) === undefined) return write();
+  // The draft is empty, so it is named like a first draft, which no reader adopts.
+  const draft = newDraft(file, true);
+  try {
+    await file.folder.write(draft, new Uint8Array());
+    if (await hasRival(file, draft)) return undefined;
+    return before === undefined || ((await readNow(file)) ?? "") === before ? await write() : undefined;
+  } finally {
+    await file.folder.discard(draft);
+  }
+}
+
 /** Replaces the file whatever it contains, and takes no lock. A failed write leaves the file as it was. */
 export async function replaceWhole(file: SharedFile, bytes: Uint8Array): Promise<void> {
   const isReplaced = await retryWhileInUse(file, async () => {

@@ -150,20 +150,43 @@ describe.each([
   });
 });
 
-it.each([
-  ["through the editor, which would otherwise be behind at the next keystroke", "O", ["OA", "O"]],
-  ["on disk if the editor is already behind", "Older", ["Older", "OA"]],
-])("a file that is on screen is changed %s", async (_, shown, expected) => {
-  let text = shown;
-  const document: OpenDocument = {
-    text: () => text,
-    replace: async (after) => (text = after) !== "",
-    save: async () => true,
-  };
-  const editors = { dirtyDocument: () => undefined, visibleDocument: () => document, onRead: () => {} };
-  const add = (file: SharedFile) => applyChange({ ...file, ...editors }, (before) => `${before}A`);
-  const [ending] = await allEndings({ files: old, windows: [add] });
-  expect([text, ending?.files["notes.md"]]).toEqual(expected);
+describe("a file that is on screen", () => {
+  /** Adds "A" in a window whose editor shows `shown`, and returns the editor's text. `afterSave` follows each save. */
+  const appendOnScreen =
+    (shown: string, afterSave?: (file: SharedFile) => Promise<void>) =>
+    async (file: SharedFile): Promise<string> => {
+      let [text, saved] = [shown, shown];
+      const document: OpenDocument = {
+        text: () => text,
+        replace: async (after) => (text = after) !== "",
+        save: async () => {
+          if (text === saved) return true;
+          await file.folder.write(file.name, Buffer.from((saved = text)));
+          await afterSave?.(file);
+          return true;
+        },
+      };
+      const editors = { dirtyDocument: () => undefined, visibleDocument: () => document, onRead: () => {} };
+      await applyChange({ ...file, ...editors }, (before) => (before.includes("A") ? before : `${before}A`));
+      return text;
+    };
+
+  it.each([
+    ["through the editor, which would otherwise be behind at the next keystroke", "O", "OA OA"],
+    ["on disk if the editor is already behind", "Older", "OA Older"],
+  ])("is changed %s", async (_, shown, expected) => {
+    expect(await outcomes({ files: old, windows: [appendOnScreen(shown)] })).toEqual([expected]);
+  });
+
+  it("keeps the notes of two windows in every interleaving", async () => {
+    const endings = await allEndings<unknown>({ files: old, windows: [appendOnScreen("O"), append("B")] });
+    expect(new Set(endings.map(({ files }) => Object.values(files).join()))).toEqual(new Set(["OAB", "OBA"]));
+  });
+
+  it("gets its note again if a program that ignores the lock overwrites the save", async () => {
+    const overwrite = (file: SharedFile) => file.folder.write(file.name, Buffer.from("OB"));
+    expect(await outcomes({ files: old, windows: [appendOnScreen("O", overwrite)] })).toEqual(["OBA OA"]);
+  });
 });
 
 describe("an editor with unsaved edits", () => {

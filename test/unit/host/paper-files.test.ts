@@ -536,6 +536,17 @@ describe("a chosen file", () => {
     expect(await textAt(await files.storeCopy([{ name: "a.html", bytes }]))).toBe("Annotated already");
   });
 
+  it("that is a saved page exists throughout the return of its first version", async () => {
+    const { disk, files } = start();
+    const page = [{ name: "a.html", bytes: bytesOf("First") }];
+    const copy = await files.storeCopy(page);
+    await files.replace(oars, copy, bytesOf("Second"));
+    const seen = new Set<string | undefined>();
+    disk.beforeRequest = () => void seen.add(disk.textsUnder("")[copy.path.slice(1)]);
+    expect(await textAt(await files.storeCopy(page))).toBe("First");
+    expect(seen).toEqual(new Set(["Second", "First"]));
+  });
+
   it("that is a saved page brings back its first version after it was fetched again", async () => {
     const { disk, files } = start();
     const page = [{ name: "a.html", bytes: bytesOf("First") }];

@@ -295,9 +295,10 @@ export class PaperFiles implements vscode.Disposable {
     const copy = this.#copyAt(key, arePages ? first.name.replace(/\w+$/, "pdf") : first.name);
     // A page is typeset only once, so that it stays the same paper.
     if (!arePages) await writeWhole(copy, first.bytes);
-    else if (await statIfExists(firstVersionOf(copy)))
-      await vscode.workspace.fs.rename(firstVersionOf(copy), copy, { overwrite: true });
-    else if (!(await statIfExists(copy))) await writeWhole(copy, await this.#typesetPages(files, reading));
+    else if (await statIfExists(firstVersionOf(copy))) {
+      await writeWhole(copy, await vscode.workspace.fs.readFile(firstVersionOf(copy)));
+      await vscode.workspace.fs.delete(firstVersionOf(copy));
+    } else if (!(await statIfExists(copy))) await writeWhole(copy, await this.#typesetPages(files, reading));
     return copy;
   }
 

@@ -256,6 +256,14 @@ describe("the history", () => {
     expect(await textsOf(firstName)).toContain(current.markdown);
   });
 
+  it("counts the restoration of a deleted note, so that its tombstone elsewhere is outranked", async () => {
+    const anchors = JSON.stringify({ version: 1, notes: { "n-earlier": { deleted: "fingerprint", restored: 1 } } });
+    put({ ...contentsWith("n-current"), anchors });
+    await openHistory().history.restore(files, contentsWith("n-earlier"));
+    const { notes } = JSON.parse(disk.textsUnder("/reader")["spring/1-boats.anchors.json"]!);
+    expect(notes["n-earlier"]).toMatchObject({ target: expect.anything(), restored: 2 });
+  });
+
   it.each(["present", "earlier"])("leaves the anchors as they are if the %s ones are damaged", async (which) => {
     const [earlier, current] = [contentsWith("n-earlier"), contentsWith("n-current")];
     const anchors = which === "present" ? "{ torn" : current.anchors;

@@ -236,7 +236,7 @@ const restoreCountOf = (entry: unknown): number => (isObject(entry) ? offsetFrom
 const restoreCountIn = (files: readonly AnchorsFile[], id: string): number =>
   Math.max(0, ...files.map((file) => restoreCountOf(entries(file)[id])));
 
-/** Returns the fingerprints of a note's tombstones in versions of one file, except those that a restoration followed. */
+/** Returns the fingerprints of a note's tombstones in versions of one file, unless a restoration followed. */
 export function currentTombstones(files: readonly AnchorsFile[], id: string): readonly string[] {
   const latest = restoreCountIn(files, id);
   return files.flatMap((file) => (restoreCountIn([file], id) === latest && tombstoneOf(file, id)) || []);

@@ -11,21 +11,13 @@ const paperFields =
 const isOnlyCitation = ({ role, why, note, plan, remarks, recap, since }: Reading): boolean =>
   role !== "related" && [why, note, plan, remarks, recap, since].every((field) => field === undefined);
 
-/** Each line is quoted, so that nothing takes it for a heading or a point. */
+/** A comment in the body would stop publishing, so the text joins the fields that have become comments. */
 const commentOutBody: TextEdit = (text) =>
   text.replace(
-    /^(\uFEFF?\s*---[^]*?\n---[ \t]*)(\r?\n)([^]*\S[^]*)$/,
-    (_, fields: string, newline: string, body: string) => {
-      const lines = body
-        .trim()
-        .replaceAll("-->", "-- >")
-        .split(/\r\n?|\n/);
-      const comment = [
-        "<!-- Written before the paper was replaced:",
-        ...lines.map((line) => (line === "" ? ">" : `> ${line}`)),
-        "-->",
-      ];
-      return [fields, "", ...comment, ""].join(newline);
+    /^(\uFEFF?\s*---[^]*?\n)(---[ \t]*)(\r?\n)([^]*\S[^]*)$/,
+    (_, fields: string, closing: string, newline: string, body: string) => {
+      const lines = ["Written before the paper was replaced:", ...body.trim().split(/\r\n?|\n/)];
+      return [fields + lines.map((line) => `# ${line}`.trimEnd()).join(newline), closing, ""].join(newline);
     },
   );
 

@@ -20,6 +20,7 @@ import { isRemarksFile } from "../session/remarks-file";
 import { pathInSeason } from "../model/destination";
 import type { SessionFile } from "../session/session-file";
 import { hasNewMarks, sharesMostLines } from "../publishing/versions";
+import { hasPrivateTag } from "../publishing/privacy";
 import { isPrivateFile } from "../publishing/private-files";
 
 export interface SeasonCopy {
@@ -121,5 +122,6 @@ export function mergeSeasonCopy({ fileName, source: original }: SessionFile, cop
   const isSafe = [original, copy].every(
     (each) => settingsOf(each) === settingsOf(merged) && !isMorePrivate({ source: each }, { fileName, source: merged }),
   );
-  return isSafe ? merged : undefined;
+  // An added heading could come between a tag and the text that it is about.
+  return isSafe && !(additions.length > 0 && hasPrivateTag(merged)) ? merged : undefined;
 }

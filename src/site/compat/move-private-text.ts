@@ -103,7 +103,7 @@ class Move {
 
 /** Such a section is part of the minutes above it, and would no longer look like it once they have moved. */
 const continuesMinutes =
-  /^#{1,2} \W*(?:decisions?|action(?:s| items| points)|next steps|attend\w+|present|apologies|outcomes?|to.?dos?|AOB|any other business)\W*$/i;
+  /^#{1,2} \W*(?:decisions?|action(?:s| items| points)|next steps|attend\w+|present|apologies|outcomes?|to.?dos?|AOB|.*other business)\W*$/i;
 
 function splitMinutes(text: string): readonly [rest: string, minutes: string] {
   const lines = text.split("\n");

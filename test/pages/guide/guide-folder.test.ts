@@ -4,6 +4,7 @@ import { eventually } from "../../e2e/panels";
 import { step } from "../../editor/step";
 import { ferryPdf } from "../../papers/ferry";
 import { ferryDrawing, ferryFolderGuide, sessionOnFerry } from "../../papers/ferry-folder";
+import { movedFiles } from "../../unit/site/compat/moved-files";
 import { openWorkspace } from "../journeys/workspace";
 import { readAt, stageOf, untilStaged } from "./article-parts";
 
@@ -19,7 +20,8 @@ test("a copied guide attaches to the session, with its drawing, its prediction a
     await untilStaged(page, headline);
   };
   await step("the guide appears once it has been copied, with no picture before its first cue", async () => {
-    write("sessions/ferry/guide.md", ferryFolderGuide);
+    for (const { fileName, source } of movedFiles({ fileName: "guide.md", source: ferryFolderGuide }))
+      write(`sessions/ferry/${fileName}`, source);
     await untilStaged(page, "Two harbours");
     await page.locator(".borrowed .draft-mark").waitFor();
   });

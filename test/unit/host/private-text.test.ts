@@ -6,7 +6,13 @@ import { window, world } from "../../stand-in/vscode";
 import { home, uriOf } from "../../stand-in/window";
 import { openClub, sessionFile } from "./club";
 
-const { Position } = vi.hoisted(() => ({
+const { Position, Range } = vi.hoisted(() => ({
+  Range: class {
+    constructor(
+      readonly start: unknown,
+      readonly end: unknown,
+    ) {}
+  },
   Position: class {
     constructor(
       readonly line: number,
@@ -14,7 +20,7 @@ const { Position } = vi.hoisted(() => ({
     ) {}
   },
 }));
-vi.mock("vscode", async () => ({ ...(await import("../../stand-in/vscode")), Position }));
+vi.mock("vscode", async () => ({ ...(await import("../../stand-in/vscode")), Position, Range }));
 
 type Place = InstanceType<typeof Position>;
 
@@ -36,6 +42,8 @@ function showEditor(path: string, marked: string) {
     uri: uriOf(path),
     isDirty: true,
     getText: () => text,
+    offsetAt,
+    positionAt: (offset: number) => placeAfter(text.slice(0, offset)),
     save: async () => (world.disk.put(path, text), true),
     lineAt: (at: number | Place) => {
       const lineNumber = typeof at === "number" ? at : at.line;
@@ -49,6 +57,7 @@ function showEditor(path: string, marked: string) {
   };
   const editor = {
     document,
+    selection: { start: new Position(0, 0) },
     shaded: [] as readonly string[],
     selections: [...marked.matchAll(/«[^»]*»/g)].map(({ index, 0: { length } }) =>
       rangeOf(placeAfter(marked.slice(0, index)), placeAfter(marked.slice(0, index + length))),
@@ -57,9 +66,12 @@ function showEditor(path: string, marked: string) {
       editor.shaded = all.map(({ range }) => text.slice(offsetAt(range.start), offsetAt(range.end)));
     },
     edit: async (build: (builder: object) => void) => {
-      const insertions: [number, string][] = [];
-      build({ insert: (place: Place, mark: string) => insertions.push([offsetAt(place), mark]) });
-      for (const [offset, mark] of insertions.toReversed()) text = text.slice(0, offset) + mark + text.slice(offset);
+      const edits: [start: number, end: number, added: string][] = [];
+      build({
+        insert: (place: Place, added: string) => edits.push([offsetAt(place), offsetAt(place), added]),
+        delete: ({ start, end }: Record<"start" | "end", Place>) => edits.push([offsetAt(start), offsetAt(end), ""]),
+      });
+      for (const [start, end, added] of edits.toReversed()) text = text.slice(0, start) + added + text.slice(end);
       return true;
     },
   };

@@ -72,16 +72,17 @@ it.each([
   ]);
 });
 
-it.each([
-  ["1-boats", true],
-  ["remarks/boats", false],
-])("a copy of %s that puts a cue between a remark and its private tag is merged: %s", async (name, isMerged) => {
-  const original = "> [First](lab:none)\n\n> Words\n\nA doubt. #private\n";
-  const copy = original.replace("A doubt", "> [Second](lab:none)\n\n> More words\n\n$&");
-  expect((await answer(name, [original, copy], ["Merge"])).files).toEqual(
-    isMerged ? { [`${name}.md`]: copy } : { [`${name}.md`]: original, [`${name} 2.md`]: copy },
-  );
-});
+it.each(["1-boats", "remarks/boats"])(
+  "a copy of %s that adds text beside a private tag is not merged",
+  async (name) => {
+    const original = "> [First](lab:none)\n\n> Words\n\nA doubt. #private\n";
+    const copy = original.replace("A doubt", "> [Second](lab:none)\n\n> More words\n\n$&");
+    expect((await answer(name, [original, copy], ["Merge"])).files).toEqual({
+      [`${name}.md`]: original,
+      [`${name} 2.md`]: copy,
+    });
+  },
+);
 
 it.each([
   ["is no longer one", "Merge", "A\nB\n", [copyOf("2-ships", "1-boats")]],

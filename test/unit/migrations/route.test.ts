@@ -5,6 +5,7 @@ import { withPrivateFlags } from "../../../src/reading/path/private-flags";
 import { publicSession } from "../../../src/reading/publishing/privacy";
 import { readSeason } from "../../../src/reading/season/read-season";
 import { parseSession } from "../../../src/reading/session/parse-session";
+import { movedSession } from "../site/compat/moved-files";
 
 const head = ["---", "id: s1", "number: 1", "title: T", "when: soon", "readings: []", "route:"];
 const body = ["---", "## The idea", "", "It is **α**, because of B3.", "", "## Later", "", "Other words."];
@@ -12,6 +13,8 @@ const first = '  - { watch: paxos, text: "Look." }';
 
 const parse = (...lessons: readonly string[]) =>
   parseSession([...head, ...lessons, ...body].join("\n"), "1.md", knownLabs);
+
+const moved = (...lessons: readonly string[]) => movedSession([...head, ...lessons, ...body].join("\n"), knownLabs);
 
 describe("a route in the front matter", () => {
   it("becomes scenes, a picture, a takeaway and an exercise", () => {
@@ -62,7 +65,7 @@ describe("a route in the front matter", () => {
       '        why: "SECRET #private"',
     ],
   ])("withholds the private text of %j %j %j, and marks its scene for the author", (...lines) => {
-    const { session } = parse(first, ...lines);
+    const session = moved(first, ...lines);
     expect(publicSession(session).scenes[0]?.passage?.lead).toBe("Look.");
     expect(JSON.stringify(publicSession(session))).not.toContain("SECRET");
     const { scenes } = withPrivateFlags(outlineOf(session), session);
@@ -71,7 +74,7 @@ describe("a route in the front matter", () => {
   });
 
   it("withholds a private conclusion and exercise", () => {
-    const { session } = parse(
+    const session = moved(
       first,
       '  - conclude: "SECRET #private"',
       '  - { write: paxos-b3, text: x, title: "SECRET #private" }',

@@ -71,7 +71,8 @@ it("keeps what was written about a replaced paper as a comment, and leaves the o
   const replaced = edited(folder, [
     { kind: "replace", key: "Raft.md", by: { name: "", paper: { title: "Logs", link: "" } } },
   ]);
-  expect(replaced["Raft.md"]).toContain("replaced:\n> ## Plan\n>\n> Read §5 -- > twice.\n-->");
+  expect(replaced["Raft.md"]).toContain("replaced:\n# ## Plan\n#\n# Read §5 --> twice.\n");
+  expect(sessionsOf(replaced).flatMap(({ doubts = [] }) => doubts)).toEqual([]);
   expect(sessionsOf(replaced).flatMap(({ retired }) => retired)).toEqual([]);
 });
 

@@ -124,8 +124,10 @@ it.each([
 ])("the group's page has the minutes that an %s site has", (audience, expected) => {
   const { season } = parseFolder({
     "season.md": `---\nid: a\ntitle: A\naudience: ${audience}\n---\n`,
-    "1.md": file(1, "title: A", "## Minutes¶- zz1"),
-    "3.md": file(3, "title: B", "## Minutes¶- qq1"),
+    "1.md": file(1, "title: A"),
+    "members-only/minutes/1.md": lines("## Minutes¶- zz1"),
+    "3.md": file(3, "title: B"),
+    "members-only/minutes/3.md": lines("## Minutes¶- qq1"),
   });
   const { sessions } = withoutUnpublishedMinutes(publicSeason(season), [], Date.parse("2027-02-02T00:00Z"));
   expect(sessions.flatMap(({ body }) => wordsIn(body))).toEqual(expected);

@@ -13,6 +13,7 @@ import { parseSession } from "../../../../src/reading/session/parse-session";
 import { readSeason } from "../../../../src/reading/season/read-season";
 import { ferryTitle } from "../../../papers/ferry";
 import { ferryDrawing, ferryFolderGuide, sessionOnFerry } from "../../../papers/ferry-folder";
+import { movedFiles } from "../../site/compat/moved-files";
 
 const parse = (source: string) => parseSession(source, "guide.md", knownLabs);
 const withText = (text: string) => parse(`${sessionOnFerry()}\n${text}`);
@@ -73,7 +74,12 @@ it.each([
   expect(proof?.faults.map(({ message }) => message).join()).toMatch(faults);
 });
 
-const guideFolder = readSeason(undefined, "ferry", [{ fileName: "guide.md", source: ferryFolderGuide }], knownLabs);
+const guideFolder = readSeason(
+  undefined,
+  "ferry",
+  movedFiles({ fileName: "guide.md", source: ferryFolderGuide }),
+  knownLabs,
+);
 const borrowing = (source: string) => borrowGuides(parse(source).session, [guideFolder.season]);
 
 it.each([

@@ -6,6 +6,7 @@ import { introductionOf } from "../../../../src/reading/path/introduction";
 import { publicSession } from "../../../../src/reading/publishing/privacy";
 import { renderMarkdown } from "../../../../src/reading/render/markdown";
 import { parseSession } from "../../../../src/reading/session/parse-session";
+import { movedSession } from "../../site/compat/moved-files";
 
 const entry = `::: entry lab:paxos Agree on a drink
 **Press [Propose tea at A](control:),** or drag [the handle](control: "Delay").
@@ -73,7 +74,7 @@ it.each([
 });
 
 it("withholds a private entry from the public version", () => {
-  const { session } = parse(entry.replace("a drink", "a drink #private"));
+  const session = movedSession(frontMatter + textWith(entry.replace("a drink", "a drink #private")), knownLabs);
   expect(session.entries).toHaveLength(1);
   expect(publicSession(session).entries).toEqual([]);
   expect(publicSession(session).body).not.toContain("Press");

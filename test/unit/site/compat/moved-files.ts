@@ -1,6 +1,8 @@
 // A session's file as it is after Move Private Text, without a disk.
+import type { LabRegistry, Session } from "../../../../src/reading/model/session";
 import { movedTextFileOf } from "../../../../src/reading/publishing/audience";
 import { movedTextBetween } from "../../../../src/reading/season/moved-text";
+import { readSeason } from "../../../../src/reading/season/read-season";
 import type { SessionFile } from "../../../../src/reading/session/session-file";
 import { oldPublicText } from "../../../../src/site/compat/old-filter";
 import { seasonSecretsOf, withOldPublicVersion } from "../../../../src/site/compat/season-secrets";
@@ -16,3 +18,7 @@ export function movedFiles(file: SessionFile): readonly SessionFile[] {
     { fileName: movedTextFileOf(file.fileName), source: movedTextBetween(file.source, source) },
   ];
 }
+
+/** Reads one session after the move. */
+export const movedSession = (source: string, labs: LabRegistry = registry): Session =>
+  readSeason(undefined, "club", movedFiles({ fileName: "1.md", source }), labs).season.sessions[0]!;

@@ -135,6 +135,7 @@ describe("selecting a paper's text by keyboard", () => {
     const layers = {
       passages: { paper },
       exactSpan: (span: unknown) => span,
+      wordsBesides: () => [],
       ranges: (span: { start: number; end: number }) => [
         { startOffset: span.start, endOffset: span.end, endContainer: {} },
       ],

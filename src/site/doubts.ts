@@ -35,8 +35,8 @@ export interface Doubt {
   readonly reason: string;
   /** Whether earlier releases withheld such text by themselves, so that Move Private Text takes care of it. */
   readonly isMovable?: boolean;
-  /** Set for a tag or a comment, which stops publishing even if its line is marked as public. */
-  readonly isCertain?: boolean;
+  /** Set for a tag, a comment or a line of an attached file, where a mark on the line is no answer. */
+  readonly ignoresPublicMark?: boolean;
   /** An answer is absent if the text has to be reworded instead. */
   readonly answers: () => { readonly private?: Answer | undefined; readonly public?: Answer | undefined };
 }
@@ -54,7 +54,7 @@ export class DoubtError extends Error {
       "Nothing was written, because a file is published whole or not at all.",
       "Delete the private text, or cut and paste it into a file of the same name in the season's members-only folder. In the editor, “Publish Website…” does that in one click.",
       ...(doubts.some(({ isMovable }) => isMovable) ? [moveAdvice] : []),
-      ...(doubts.every(({ isCertain }) => isCertain) ? [] : [answerAdvice]),
+      ...(doubts.every(({ ignoresPublicMark }) => ignoresPublicMark) ? [] : [answerAdvice]),
     ];
     super([...doubts.map(({ path, line, reason }) => `${path}:${line + 1}: ${reason}`), ...advice].join("\n"));
     this.doubts = doubts;
@@ -130,14 +130,14 @@ function declarePublic(file: StoredFile, line: number, kind: DoubtKind | undefin
 const isCertain = (kind: DoubtKind | undefined): boolean => kind === "tag" || kind === "comment";
 
 const namesMinutes = ({ source }: StoredFile, line: number): boolean =>
-  /minutes|point:/i.test(withLineFeeds(source).split("\n")[line] ?? "");
+  /^[\s>]*(?:#|:::|\[!|<).*(?:minutes|point:)/i.test(withLineFeeds(source).split("\n")[line] ?? "");
 
 export const lineDoubt = (file: StoredFile, line: number, reason: string, kind?: DoubtKind): Doubt => ({
   path: join(file.folder, file.fileName),
   line,
   reason,
   isMovable: isCertain(kind) || kind === "call" || (kind === "minutes" && namesMinutes(file, line)),
-  isCertain: isCertain(kind),
+  ignoresPublicMark: isCertain(kind),
   answers: () => ({ private: makePrivate(file, line), public: declarePublic(file, line, kind) }),
 });
 
@@ -226,7 +226,8 @@ export function attachmentDoubts(
   return [
     {
       ...doubt,
-      reason: `${doubt.reason} If it is public, add “${fingerprint}” to the list “cleared” in season.md.`,
+      reason: `${doubt.reason} If it is public, add “${fingerprint}” to the list “cleared” in season.md's front matter.`,
+      ignoresPublicMark: true,
       answers,
     },
   ];

@@ -171,7 +171,7 @@ it.each(Object.entries(copySuffixes).map((each, at) => [...each, at] as const))(
         // The organiser settles the season's conflicts by hand.
         for (const [path, text] of Object.entries(files).filter(([each]) => each.includes("/sessions/")))
           if (path.includes(suffix)) disk.remove(path);
-          else disk.put(path, text.replace(/\ndraft: true| #private/, "").replace("rent.", "$& #private"));
+          else disk.put(path, text.replace(/\ndraft: true| #private/, "").replace(/.*SECRET.*/, "Fees."));
         await settle();
         // If either file may be the original, a note that one of them lacks may have been withdrawn.
         await expectSiteLikeEditor(renamed.includes("sharedNotes") && !isConflictCopy(copyName(groupFile, suffix)));

@@ -36,6 +36,7 @@ const secretLabel = String.raw`\b(?:password|passphrase|passwort|pwd|pin|(?:acce
 /** A value ends its clause, unless its label starts the line. A type or a flag in source code is no value. */
 const suspectedDetail = anyOf(
   String.raw`^password[ \t]+\S+[ \t]*$`,
+  String.raw`^\W*(?:besprechungs-id|kennung|id de (?:la )?r[eé]uni[oó]n|code secret|código de acceso)[*_ ]*:`,
   String.raw`(?:discord\.gg|discord\.com/invite)/`,
   String.raw`${secretLabel}[*_]*:[*_ \t]*(?!(?:string|number|boolean|true|false)\b)[^\s*_]\S*(?:[.,;!)]|[ \t]*$)(?!\S)`,
   String.raw`^[ \t*_>+-]*${secretLabel}[*_]*:[*_ \t]*(?!(?:string|number|boolean|true|false)\b|an? [a-z]+ [a-z])[^\s*_]`,

@@ -13,7 +13,7 @@ const restricted = String.raw`private|confidential|(?:internal|members|organi[sz
 
 /** “Private” also starts the subjects of papers, such as private keys and confidential computing. */
 const privateTitle = new RegExp(
-  String.raw`\b(?:${restricted})\b(?![ -]\p{L})|\b(?:private|confidential|internal) (?:notes?|comments?|matters|remarks|discussion)\b|^\W*(?:private|confidential) (?!(?:key|cloud|blockchain|network|computing|inference|learning|aggregation|messaging|memory|cache|state|variable|field|channel|log)s?\b)\p{L}+\P{L}*$`,
+  String.raw`\b(?:${restricted})\b(?![ -]\p{L})|\b(?:private|confidential|internal) (?:notes?|comments?|matters|remarks|discussion)\b|^\W*(?:private|confidential) (?!(?:key|cloud|blockchain|network|computing|inference|learning|aggregation|messaging|memory|cache|state|variable|field|channel|log|subnet|link|data|chain|ledger|IP)s?\b)\p{L}+\P{L}*$`,
   "iu",
 );
 
@@ -26,7 +26,9 @@ export const saysPrivate = (title: string): boolean => privateTitle.test(title) 
 const otherMarks = [
   /(?<=^|\s)\\?#(?:[\w-]+\/)*(?:confidential|secret|sensitive|personal|internal|draft|hidden|unpublished|nda|priv|(?:no|do-?not|dont)[_-]?(?:publish|share))(?![\w-])/i,
   /\b(?:PRIVATE|CONFIDENTIAL|INTERNAL (?:USE|ONLY))\b(?! KEY)|^\W*INTERNAL\W*(?:$|[:–—-] )/,
-  /(?:^|[.:;(–—-])\W*(?:please )?(?:do not|don['’]t) (?:share|distribute|forward|circulate)(?: this(?: \w+)?)?\W*$/i,
+  /(?:^|[.:;(–—-])\W*(?:please )?(?:do not|don['’]t) (?:share|distribute|forward|circulate)(?: this(?: \w+)?)?(?:\W|<\/\w+>)*$/i,
+  // Comments from Word, CriticMarkup and Google Docs.
+  /\]\{\.comment-start\b|\{>>|^\\?\[[a-z]{1,2}\\?\]\p{Lu}/u,
   new RegExp(
     String.raw`[([{<]!?(?:${restricted})[)\]}>]|(?:^|[,;\t|])\s*"?(?:${restricted})"?\s*(?:[,;\t|]|$)(?! \w)`,
     "i",

@@ -24,6 +24,7 @@ vi.mock("../../../src/site/publishing", () => ({
   }),
   movePrivateText: async () => [],
   undoMove: () => {},
+  withBorrowedGuides: async (folders: readonly string[]) => folders,
   keepOutOfGit: async () => [],
   objectionToPages: async () => undefined,
   workflowPath: "site.yml",

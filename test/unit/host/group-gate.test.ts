@@ -52,7 +52,6 @@ describe("the code", () => {
     const reasons = {
       "host/commands/authoring/add-to-session.ts": "inserts a placeholder into an editor, and saves nothing",
       "host/commands/private-text.ts": "inserts privacy marks into an editor, and saves nothing",
-      "host/library/papers/paper-files.ts": "renames a PDF that has passed the gate",
       "host/notes/drafts-file.ts": "renames a draft within the personal store",
       "host/notes/move-files.ts": "renames notes within one kind of folder, or a located file that has passed the gate",
       "host/panels/planner/planned-pdfs.ts": "copies the PDFs that the organiser has added to the plan",

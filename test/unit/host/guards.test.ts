@@ -269,11 +269,12 @@ it.each([
   ["", []],
   ["audience: internal", ["Mei", "We met"]],
 ])("with %j in season.md, a session's exports have the names and minutes %j", async (audience, expected) => {
-  const body = '::: point w1.g.1 by="Mei"\nWhy row?\n:::\n\n## Minutes\n\n### We met\n';
+  const body = '::: point w1.g.1 by="Mei"\nWhy row?\n:::\n';
   const { services } = await openClub({
     files: {
       "/club/sessions/web/season.md": `---\nid: web\ntitle: Web\n${audience}\n---\n`,
       "/club/sessions/web/1.md": `---\nid: w1\nnumber: 1\ntitle: A\nwhen: soon\nreadings: []\ngroups: [{ id: g, title: G }]\n---\n${body}`,
+      "/club/sessions/web/members-only/minutes/1.md": "## Minutes\n\n### We met\n",
     },
   });
   const entry = (await services.library.session("web/w1"))!;

@@ -2,9 +2,9 @@ import * as fc from "fast-check";
 import { expect, it } from "vitest";
 import { textEdits } from "../../../src/reading/text-edits";
 
-it("the edits turn one text into the other", () => {
+it("the edits turn one text into the other", async () => {
   const text = fc.array(fc.constantFrom("a", "b", "😀", "\n", "\r\n")).map((parts) => parts.join(""));
-  fc.assert(
+  await fc.assert(
     fc.property(text, text, (before, after) => {
       const edited = textEdits(before, after).reduceRight(
         (each, { start, end, text: added }) => each.slice(0, start) + added + each.slice(end),

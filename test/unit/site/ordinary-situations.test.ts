@@ -23,6 +23,10 @@ it.each([
   ["a heading for members", "### Members only\n\nSECRET"],
   ["minutes in German", "## Protokoll vom 8.10.\n\nAnwesend: SECRET"],
   ["a heading that says “not public” in Japanese", "## 運営メモ（非公開）\n\nSECRET"],
+  ["a comment from Word", 'Raft is [Is SECRET ready?]{.comment-start id="0"}simple[]{.comment-end id="0"}.'],
+  ["a comment from Google Docs", "[a]I think SECRET got this wrong"],
+  ["folded notes", "<details><summary>Notes (do not share)</summary>\n\nSECRET\n\n</details>"],
+  ["a passcode in German", "Kennung: SECRET"],
   ["a banner", "INTERNAL - NOT FOR DISTRIBUTION\n\nSECRET"],
   ["a request", "SECRET's scores. Please do not share."],
   ["an aside for the organisers", "Note to organisers (not for the website): SECRET has not paid."],
@@ -37,6 +41,7 @@ it.each([
   ["a private field in code", "```js\nclass PLAIN3 { #private = 1; }\n```"],
   ["a link to an anchor", "PLAIN3 See [members](https://example.org/classes#private)."],
   ["a glossary", "PLAIN3\n\nPassword: a secret that the user memorises"],
+  ["a label in a network", "PLAIN3\n\nPrivate subnet"],
   ["a design", "PLAIN3 The nodes do not share memory."],
   ["large numbers", "PLAIN3 It serves 1 200 000 000 reads, as of 2013-06-26, on 10.5% of the nodes."],
   ["a talk about a video service", "PLAIN3 How Google Meet and Zoom route video: https://example.org/talk"],
@@ -46,6 +51,7 @@ it.each([
 
 it.each([
   ["SECRET %% aside %%", ["--move-private"]],
+  ["**Meeting minutes**\n\nSECRET", ["<!-- public -->"]],
   ["## Meeting notes\n\nSECRET", ["<!-- public -->"]],
 ])("at %j, suggests only the remedies that work", async (text, remedies) => {
   const message = await website(inSection(text)).prepare().then(String, String);

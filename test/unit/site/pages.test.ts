@@ -6,7 +6,7 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readSeason } from "../../../src/reading/typesetting";
 import { brandColours, contrast } from "../../../src/site/brand";
 import { withoutMeetings } from "../../../src/site/public-season";
-import { prepareSite } from "../../../src/site/publishing";
+import { movePrivateText, prepareSite } from "../../../src/site/publishing";
 import { createLabRegistry } from "../../../src/site/read-labs";
 import { projectRoot } from "../../editor/paths";
 import { siteProject } from "../../site-project";
@@ -42,6 +42,7 @@ async function publish({
   write("club/season.md", `---\nid: club\ntitle: Club\naudience: internal\n${seasonFields}---\n${seasonBody}`);
   for (const [index, [fields, body = ""]] of sessions.entries())
     write(`club/${index + 1}.md`, `---\nid: s${index + 1}\nnumber: ${index + 1}\nwhen: Soon\n${fields}\n---\n${body}`);
+  await movePrivateText(join(root, "club"));
   await (await prepareSite({ folders: [join(root, "club")], out, installation })).write();
   return (path) => readFileSync(join(out, path), "utf8");
 }

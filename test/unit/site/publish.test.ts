@@ -8,6 +8,7 @@ import { fixedTopics } from "../../../src/reading/meeting/stop-topics";
 import { addNotes } from "../../../src/reading/notes/notes";
 import { askedOf, standardQuestions } from "../../../src/reading/path/steps";
 import {
+  movePrivateText,
   prepareSite,
   type PublishRequest,
   startPreviewServer,
@@ -38,7 +39,8 @@ function project() {
     await site.write();
     return site;
   };
-  return { ...created, read, paths, secrets, prepare, publish };
+  const move = (folder = season) => movePrivateText(folder);
+  return { ...created, move, read, paths, secrets, prepare, publish };
 }
 
 describe("publishing a season", () => {
@@ -84,6 +86,7 @@ describe("publishing a season", () => {
     site.write("notes/spring/2-clocks.ada.md", texts?.markdown ?? "");
     site.write("notes/spring/2-clocks.ada.anchors.json", texts?.anchors ?? "");
     site.write("sessions/spring/season.md", seasonText("publish: [call-links, pdfs, answers, notes]\n"));
+    await site.move();
     const prepared = await site.prepare();
     expect(prepared.published).toContain("A note on session 2 (ada): “SECRETNOTE”");
     expect(prepared.published).toContain("1 question, with the name Ada");
@@ -101,9 +104,9 @@ describe("publishing a season", () => {
     expect(readdirSync(site.out)).not.toContain("papers");
     expect(site.read("sessions/spring/consensus.html")).toContain("Ask the organiser for the group’s PDF.");
     expect(site.read("CNAME")).toBe("club.example");
-    expect(site.read("sessions/spring/calendar.ics")).toContain("LOCATION:Room 4 (call link not published)");
+    expect(site.read("sessions/spring/calendar.ics")).toContain("LOCATION:Room 4\r\n");
     expect(withheld.join("\n")).toMatch(
-      /Private text .* 1-consensus.md\nPrivate text or comments on 1 line of 2-clocks.md\n3 notes\nCall links[^]*1 attached PDF[^]*“draft”[^]*Exercise answers/,
+      /members-only\/1-consensus.md\n.*members-only\/2-clocks.md[^]*3 notes\nCall links[^]*1 attached PDF[^]*“draft”[^]*Exercise answers/,
     );
   });
 
@@ -121,6 +124,7 @@ describe("publishing a season", () => {
     );
     site.write("papers/Members-Only/2027/tides.pdf", pdfSaying("SECRETFILED"));
     site.write("sessions/spring/season.md", seasonText(`${audience}publish: [pdfs]\n`));
+    await site.move();
     const bytes = Buffer.from(pdfSaying("SECRETCHOSEN"));
     const copy = { folder: site.season, session: "s9", reading: "boats", name: "boats.pdf", bytes };
     const prepared = await site.prepare(site.season, [{ ...copy, kind: "paper", isMembersOnly: true }]);
@@ -162,8 +166,8 @@ describe("publishing a season", () => {
         ?.map(Number) ?? [];
     await site.publish();
     const before = sequences();
-    const source = readFileSync(join(site.season, "3-leases.md"), "utf8").replace(/2001-\S+/, "2099-07-01T18:00+01:00");
-    const typed = "[^1] $\\nope$ [a](lab:none) [b](session:none) #private\n\n```lab\n: :\n```\n";
+    const source = readFileSync(join(site.season, "3-leases.md"), "utf8").replace(/2001-\S+/, "2002-07-01T18:00+01:00");
+    const typed = "[^1] $\\nope$ [a](lab:none) [b](session:none)\n\n```lab\n: :\n```\n";
     site.write("sessions/spring/3-leases.md", `${source}\n${typed}`);
     expect((await site.publish()).warnings.join()).toMatch(/no footnote.*clock change.*7:00/s);
     expect(sequences().map((sequence, at) => Math.sign(sequence - before[at]!))).toEqual([0, 0, 1]);
@@ -173,9 +177,11 @@ describe("publishing a season", () => {
     const site = project();
     const source = readFileSync(join(site.season, "3-leases.md"), "utf8").replace("heliograph", "SECRETMINUTES");
     site.write("sessions/spring/3-leases.md", source.replace("2001-", "2099-"));
-    expect((await site.publish()).withheld).toContain("The minutes of session 3, because its meeting has not begun");
+    await expect(site.publish()).rejects.toThrow("This looks like minutes");
+    await site.move();
+    expect((await site.publish()).withheld).toContain("The minutes of session 3, because the meeting has not begun");
     expect(site.secrets()).not.toContain("SECRETMINUTES");
-    site.write("sessions/spring/3-leases.md", source);
+    site.write("sessions/spring/3-leases.md", source.replace(/## Minutes[^]*/, ""));
     await site.publish();
     expect(site.secrets()).toContain("SECRETMINUTES");
   });
@@ -199,6 +205,7 @@ describe("publishing a season", () => {
       "sessions/spring/2-clocks.md",
       `${source.replace("paper, title: Hours", `${kind}, title: "${title}"`)}\n## Minutes\n\n${minutes.join("\n")}`,
     );
+    await site.move();
     const { withheld } = await site.publish();
     expect(site.read("sessions/spring/clocks.html")).toContain(questions[0]);
     expect(site.secrets()).toEqual([]);
@@ -238,6 +245,7 @@ describe("publishing a season", () => {
       "sessions/spring/season.md",
       `---\nid: spring\ntitle: Discussion Notes\ngroup: ${group}\ndescription: ${description}\n---\n`,
     );
+    await site.move();
     await site.publish();
     expect(site.read("index.html")).toContain(`<h1>${name}</h1>`);
   });
@@ -246,7 +254,7 @@ describe("publishing a season", () => {
     const site = project();
     const write = (id: string, role: string, ...titles: string[]): void => {
       const readings = titles.map((title, at) => ({
-        id: `${id}${at}`,
+        id: `r${at}`,
         role,
         kind: "paper",
         title,
@@ -286,7 +294,7 @@ describe("publishing a season", () => {
       "---\nid: bad\nnumber: 3\ntitle: Bad\nreadings: []\n---\n[run](lab:nothing)\n",
       /3-bad\.md:7: .*nothing/,
     ],
-    ["sessions/spring/season.md", seasonText("publish: [everything]\n"), /season\.md:7: .*call-links/],
+    ["sessions/spring/season.md", seasonText("publish: [everything]\n"), /season\.md:8: .*call-links/],
     ["labs/ours.lab.ts", "\nconst broken = (;", /ours\.lab\.ts:2: /],
   ])("fails with the file and line of an error in %s, and writes nothing", async (path, text, message) => {
     const site = project();
@@ -331,6 +339,7 @@ describe("publishing a season", () => {
       symlinkSync(join(site.root, "papers/raft.pdf"), join(site.root, "club/link.pdf"));
       symlinkSync(join(site.root, "club/notes/1.txt"), join(site.root, "club/alias.txt"));
     }
+    await site.move(join(site.root, "club"));
     const { published, warnings } = await site.publish(join(site.root, "club"));
     expect(site.secrets()).toEqual([]);
     expect(published.filter((line) => /^The (?:file|page)/.test(line))).toEqual([

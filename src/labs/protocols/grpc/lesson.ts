@@ -155,7 +155,7 @@ export const firstMoves: FirstMoves<GrpcTypes> = [
         title: "One retry suits both failures",
         text:
           "The server had not charged this ID, so now it did. The client never learned which failure it had met, and did not need to.\n\n" +
-          "A failed call may or may not have run. Retries make it run at least once, and the ID makes it count at most once. gRPC can supply the deadline and the retries, but checking the ID is up to you.",
+          "A failed call may or may not have run. Retries make it run at least once, and the ID makes it count at most once. gRPC supplies the deadline, but never retries once it has passed, so both the retry and the ID check are up to you.",
         answer: amount(charges),
       }
     );

@@ -1,8 +1,9 @@
-// The player's keyboard shortcuts. They apply only inside the player and do not take keys from a text field, slider,
-// list or menu.
-import { useEffect, useRef } from "preact/hooks";
+// The player's keyboard shortcuts. They apply only inside the player and its card, and do not take keys from a text
+// field, slider, list or menu.
+import { useContext, useEffect, useRef } from "preact/hooks";
 import { shortcutKey } from "../../platform/shortcuts";
 import { endComparison, swapComparedRuns, toggleComparison } from "../compare/comparing";
+import { TextColumn } from "../frame/text-column";
 import { playToNextPause, stepBack, stepOn } from "../story/playback";
 import { play } from "./animation";
 import { prefersReducedMotion } from "../../platform/reduced-motion";
@@ -137,7 +138,7 @@ export function applyCommand(state: PlayerState, command: PlayerCommand): Player
 
 const focusKeys: ReadonlySet<string> = new Set(["Tab", "Enter", "ArrowUp", "ArrowDown", "PageUp", "PageDown"]);
 
-/** Installs the shortcuts: on the whole document, or with `needsFocus` only on `root`. */
+/** Installs the shortcuts: on the whole document, or with `needsFocus` only on `root` and the text column. */
 export function useShortcuts(
   root: { readonly current: HTMLElement | null },
   needsFocus: boolean,
@@ -148,10 +149,12 @@ export function useShortcuts(
   latest.current = { takes, run };
   // True from a press of the pointer inside the player until a key moves the focus.
   const wasClicked = useRef(false);
+  // The card is a portal in this column, so its events do not bubble to the root.
+  const column = useContext(TextColumn);
   useEffect(() => {
-    const target: HTMLElement | Document | null = needsFocus ? root.current : document;
+    const targets = needsFocus ? [root.current, column] : [document];
     const onPointerDown = ({ target: pressed }: Event): void => {
-      wasClicked.current = pressed instanceof Node && root.current?.contains(pressed) === true;
+      wasClicked.current = pressed instanceof Node && [root.current, column].some((part) => part?.contains(pressed));
     };
     const onKeyDown = (event: Event): void => {
       if (event instanceof KeyboardEvent && focusKeys.has(event.key)) wasClicked.current = false;
@@ -161,11 +164,15 @@ export function useShortcuts(
       event.preventDefault();
       latest.current.run(command);
     };
-    target?.addEventListener("keydown", onKeyDown);
-    target?.addEventListener("pointerdown", onPointerDown);
+    for (const target of targets) {
+      target?.addEventListener("keydown", onKeyDown);
+      target?.addEventListener("pointerdown", onPointerDown);
+    }
     return () => {
-      target?.removeEventListener("keydown", onKeyDown);
-      target?.removeEventListener("pointerdown", onPointerDown);
+      for (const target of targets) {
+        target?.removeEventListener("keydown", onKeyDown);
+        target?.removeEventListener("pointerdown", onPointerDown);
+      }
     };
-  }, [root, needsFocus]);
+  }, [root, column, needsFocus]);
 }

@@ -1,7 +1,7 @@
 // A lesson in the text beside its picture, and in the card of a narrow window.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { simulationBeside } from "../../e2e/panels";
+import { cursor, eventually, simulationBeside } from "../../e2e/panels";
 import { takePicture } from "../../editor/picture";
 import { step } from "../../editor/step";
 import { wear } from "../../player/colours";
@@ -113,4 +113,75 @@ test("on a phone, the card under the picture keeps its buttons in view", async (
     await button.click();
   }
   expect(await articleIn(page).locator("*").count()).toBe(0);
+});
+
+async function openLesson(lab: string, options: EditorOptions = {}): Promise<Page> {
+  const { window } = await runCommand(lab, { viewport, ...options });
+  const page = await window.activeTab.loaded();
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await page.locator("#first-paint").waitFor({ state: "detached" });
+  return page;
+}
+
+test("the player's keys step through a lesson while the focus is in the text", async () => {
+  const page = await openLesson("spanner");
+  await articleIn(page).getByRole("button", { name: "Make the album private" }).click();
+  await articleIn(page).getByRole("button", { name: "108", exact: true }).focus();
+  const end = await cursor(page.mainFrame());
+  await page.keyboard.press("ArrowLeft");
+  await eventually(() => cursor(page.mainFrame())).toBeLessThan(end);
+  await page.keyboard.press("n");
+  await eventually(() => cursor(page.mainFrame())).toBe(end);
+});
+
+test("Escape in the text closes the rules before it closes the run", async () => {
+  // In a narrower pane the rules are a drawer, which closes as soon as the text takes the focus.
+  const page = await openLesson("spanner", { viewport: { width: 1920, height: 900 } });
+  await simulationBeside(page).getByRole("button", { name: "Break it" }).click();
+  await simulationBeside(page)
+    .getByRole("button", { name: /^Rules/ })
+    .click();
+  const rules = simulationBeside(page).getByRole("list", { name: "Rules" });
+  await rules.waitFor();
+  await articleIn(page).getByRole("button", { name: "Hint" }).press("Escape");
+  await rules.waitFor({ state: "detached" });
+  expect(await simulationBeside(page).count()).toBe(1);
+  await page.keyboard.press("Escape");
+  await simulationBeside(page).waitFor({ state: "detached" });
+});
+
+test("the verdict on a prediction is announced once, by a live region that was already there", async () => {
+  const page = await openLesson("spanner");
+  for (const name of ["Make the album private", "108", /^Go back/, "Its start", "Above 108", /^Correct B1/])
+    await articleIn(page).locator(".outcome").getByRole("button", { name, exact: true }).click();
+  const region = (await articleIn(page).locator("[aria-live]").elementHandle())!;
+  await articleIn(page).getByRole("button", { name: "8 ms", exact: true }).click();
+  await articleIn(page).getByRole("button", { name: "Now break it" }).waitFor();
+  const verdict = (await articleIn(page).locator(".lesson-move b").last().textContent())!;
+  expect(await region.evaluate((live) => live.isConnected && live.textContent)).toContain(verdict);
+  expect(await articleIn(page).getByRole("status").filter({ hasText: verdict }).count()).toBe(0);
+});
+
+test.each([
+  ["pbft", false],
+  ["one-copy", false],
+  ["spanner", true],
+])("the lesson of %s, which version 0.13 stored as finished, is done: %s", async (lab, isDone) => {
+  const key = `idsrg goals ${lab} lesson`;
+  const page = await openLesson(lab, {
+    prepare: (opening) => opening.addInitScript((name) => (localStorage[name] ??= '[["finished",0,null]]'), key),
+  });
+  const done = simulationBeside(page).getByRole("button", { name: "Make it work (done)" });
+  await articleIn(page).locator(".turn-suggestion").first().click();
+  await articleIn(page).locator(".lesson-move").first().waitFor();
+  await eventually(() => done.count()).toBe(Number(isDone));
+  if (lab !== "pbft") return;
+  await eventually(async () => {
+    await articleIn(page)
+      .locator(".is-guided:not(.is-won) .turn-suggestion")
+      .evaluateAll(([next]) => (next as HTMLElement | undefined)?.click());
+    return done.count();
+  }).toBe(1);
+  const stored = await page.evaluate((name) => JSON.parse(localStorage[name]) as [string][], key);
+  expect(stored.map(([mark]) => mark).toSorted()).toEqual(["concluded", "finished"]);
 });

@@ -34,7 +34,7 @@ function protocolScreen(lab: Lab, { scenario }: LabReference): FirstScreen {
   const buttons = prompt?.options.length ? prompt.options.map((option) => option.label) : [label];
   return {
     panels: clipPanels(clipOf(turn, turn.cursor, turn.cursor, { live: true }), panelLabel, "last"),
-    // A simulation without challenges used to open on a story, and its entries name that story's button.
+    // Entries written for 0.13 name Play if there are no challenges. That link makes the lesson's suggested move.
     controls: [...buttons, ...(lab.play.challenges.length === 0 ? ["Play"] : [])].map((button) =>
       applyVocabulary(button, lab.presenter),
     ),

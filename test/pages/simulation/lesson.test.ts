@@ -134,19 +134,24 @@ test("the player's keys step through a lesson while the focus is in the text", a
   await eventually(() => cursor(page.mainFrame())).toBe(end);
 });
 
-test("Escape in the text closes the rules before it closes the run", async () => {
-  // In a narrower pane the rules are a drawer, which closes as soon as the text takes the focus.
-  const page = await openLesson("spanner", { viewport: { width: 1920, height: 900 } });
+test("Escape closes the rules, and clears a selection from the text, before it closes the run", async () => {
+  const page = await openLesson("spanner");
   await simulationBeside(page).getByRole("button", { name: "Break it" }).click();
   await simulationBeside(page)
     .getByRole("button", { name: /^Rules/ })
     .click();
   const rules = simulationBeside(page).getByRole("list", { name: "Rules" });
   await rules.waitFor();
-  await articleIn(page).getByRole("button", { name: "Hint" }).press("Escape");
-  await rules.waitFor({ state: "detached" });
-  expect(await simulationBeside(page).count()).toBe(1);
   await page.keyboard.press("Escape");
+  await rules.waitFor({ state: "detached" });
+  await simulationBeside(page).getByRole("button", { name: "Make it work" }).click();
+  await articleIn(page).getByRole("button", { name: "Make the album private" }).click();
+  const option = articleIn(page).getByRole("button", { name: "108", exact: true });
+  await option.waitFor();
+  await simulationBeside(page).locator(".player").press("e");
+  await option.press("Escape");
+  expect(await simulationBeside(page).count()).toBe(1);
+  await option.press("Escape");
   await simulationBeside(page).waitFor({ state: "detached" });
 });
 

@@ -46,7 +46,7 @@ const hasMistypedTag = (text: string): boolean =>
 
 /** In front matter, an entry of a list may have the properties that make a file private. */
 const privateProperty =
-  /^[\s-]*(?:private\s*:\s*["']?(?:true|yes)|tags?\s*:.*\bprivate\b|private\s*$)|[{,]\s*private:/i;
+  /^[\s-]*["']?(?:private["']?\s*:\s*["']?(?:true|yes)|tags?["']?\s*:.*\bprivate\b|private["']?\s*$)|[{,]\s*["']?(?:private["']?\s*:|tags?["']?\s*:\s*(?:\[[^\]]*|["']?)\bprivate\b)/i;
 
 export const hasPrivateLabel = (line: string, isField: boolean): boolean =>
   (isField && privateProperty.test(line)) ||

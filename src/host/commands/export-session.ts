@@ -112,7 +112,10 @@ async function pickNotes(services: FeatureServices, entry: SessionEntry): Promis
   const choices = await noteChoices(services, entry);
   if (choices.length === 0) return noNotes;
   const withoutNotes = entry.origin === "pdf" ? [] : [{ label: vscode.l10n.t("Without my notes"), ...noNotes }];
-  return vscode.window.showQuickPick([...choices, ...withoutNotes], { title: titleOf(entry) });
+  // The first choice is the default, so the private notes come last.
+  const open = choices.filter(({ isPrivate }) => !isPrivate);
+  const withPrivate = choices.filter(({ isPrivate }) => isPrivate);
+  return vscode.window.showQuickPick([...open, ...withoutNotes, ...withPrivate], { title: titleOf(entry) });
 }
 
 async function markdownFiles(

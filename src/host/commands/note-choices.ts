@@ -18,7 +18,7 @@ export const noNotes: NoteChoice = { notes: [] };
 export async function noteChoices(
   services: FeatureServices,
   entry: SessionEntry,
-): Promise<readonly (vscode.QuickPickItem & NoteChoice)[]> {
+): Promise<readonly (vscode.QuickPickItem & NoteChoice & { readonly isPrivate: boolean })[]> {
   const all = await new GatheredNotes(services.notes, services.library).all(entry);
   const selections = noteSelections(all, knownTextOf(entry)).filter(({ notes }) => notes.length > 0);
   const isSplit = selections.some(({ scope }) => scope === "paper");
@@ -34,5 +34,6 @@ export async function noteChoices(
     description: String(notes.length),
     detail,
     notes,
+    isPrivate: scope === "private",
   }));
 }

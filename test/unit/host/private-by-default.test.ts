@@ -124,16 +124,22 @@ describe("text that is typed into a shared file", () => {
 });
 
 it.each([
-  [0, false],
-  [1, true],
-])("an exported page has a note's comment only if choice %i includes the private notes: %s", async (choice, hasIt) => {
-  const { services, filesWith } = await openClub({
-    user: ({ kind, choices }) => (kind === "save" ? "/reader/out/a.html" : choices[choices[0] === "HTML" ? 0 : choice]),
+  ["the first choice", ["Open"], 0, ["Open"]],
+  ["the first choice, if there is no other note", [], 0, []],
+  ["the last choice", ["Open"], -1, ["Open", "Fine", "ASIDE"]],
+])("an exported page has a note with a comment whole or not at all: %s", async (_, others, choice, expected) => {
+  const { services, disk } = await openClub({
+    user: ({ kind, choices }) => {
+      if (kind === "notification") return undefined;
+      return kind === "save" ? "/reader/out/a.html" : choices.at(choices[0] === "HTML" ? 0 : choice);
+    },
   });
   const { change, entry } = await openBoats(services);
-  await change({ kind: "add", note: noteSaying("Fine. %% ASIDE %%") });
+  for (const [at, body] of [...others, "Fine. %% ASIDE %%"].entries())
+    await change({ kind: "add", note: noteSaying(`qq${body}`, `n-${at}`) });
   await services.run("idsrg.exportSession", { session: entry.uri });
-  expect([filesWith("Fine", "/reader/out"), filesWith("ASIDE", "/reader/out").length > 0]).toEqual([["a.html"], hasIt]);
+  const html = disk.textsUnder("/reader/out")["a.html"]!;
+  expect(html.match(/(?<=qq)(?:Open|Fine)|ASIDE/g) ?? []).toEqual(expected);
 });
 
 it("leaving a meeting opens Start here without the reader's own papers", async () => {

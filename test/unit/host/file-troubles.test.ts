@@ -80,6 +80,8 @@ async function start(texts: Readonly<Record<string, string>>) {
     },
     add: (...notes: readonly NewNote[]) => store.addTo(entry, opened.files.personal, notes),
     bodies: async () => (await store.index.notesOf(entry)).map(({ body }) => body).toSorted(),
+    onPrivateText: async () =>
+      (await store.index.notesOf(entry)).flatMap(({ body, coveredBy }) => (coveredBy === "passage" ? body : [])),
     textAt: (path: string): string | undefined => disk.textsUnder("")[path.slice(1)],
   };
 }
@@ -165,13 +167,13 @@ describe("a save to a missing file", () => {
 
   it("goes to the located file, which may have notes on private text", async () => {
     const notes = [first, note("Second", { target: targets["private words"] })];
-    const { add, willChoose, bodies } = await start({
+    const { add, willChoose, bodies, onPrivateText } = await start({
       ...anchorsAlone(personal, notes),
       [trash]: textsOf(notes).markdown,
     });
     willChoose(["Locate", "Move It Back"], { path: trash });
     await add(third);
-    expect(await bodies()).toEqual(["First", "Second\n\n#private", "Third"]);
+    expect([await bodies(), await onPrivateText()]).toEqual([["First", "Second", "Third"], ["Second"]]);
   });
 
   it.each(["/reader/Mine.md", trash])("notices a move to %s that no watcher has reported", async (path) => {
@@ -234,13 +236,14 @@ describe("the repair of a missing file", () => {
 
   it.each([
     ["/trash/Mine.md", /has a note on private text/, []],
-    ["/club/archive/Mine.md", /is missing/, ["First", "Second\n\n#private"]],
+    ["/club/archive/Mine.md", /is missing/, ["First", "Second"]],
   ])("takes %s, with a note on private text, only if the group has it already", async (path, message, expected) => {
     const notes = [first, note("Second", { target: targets["private words"] })];
-    const { report, disk, bodies, textAt } = await start(anchorsAlone(group, notes));
+    const { report, disk, bodies, onPrivateText, textAt } = await start(anchorsAlone(group, notes));
     const meanwhile = () => disk.put(path, textsOf(notes).markdown, "unnoticed");
     expect((await report(["Locate", "Move It Back"], { path, meanwhile })).at(-1)).toMatch(message);
     expect([await bodies(), textAt(path)]).toEqual([expected, expect.stringContaining(secret)]);
+    expect(await onPrivateText()).toEqual(expected.slice(1));
   });
 
   it("moves a personal file back to the folder in which it was last seen", async () => {

@@ -3,6 +3,7 @@ import { describe, expect, it, vi } from "vitest";
 import { GatheredNotes } from "../../../src/host/notes/gathered-notes";
 import { type AddedNote, inverseChange, type NoteChange } from "../../../src/reading/notes/note-change";
 import { fingerprintOfBytes } from "../../../src/reading/papers/fingerprint";
+import { publicNotes } from "../../../src/reading/publishing/public-notes";
 import { world } from "../../stand-in/vscode";
 import {
   type BareLibrary,
@@ -34,6 +35,7 @@ import {
   summary,
   typed,
 } from "./bare-library";
+import { movedFiles } from "./club";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
 
@@ -90,6 +92,29 @@ describe("a new note", () => {
     const { session, add, where } = await openWithPdf({ [sessionFile]: text });
     await add(session, note);
     expect(where("Words")).toEqual([sessionNotes]);
+  });
+
+  describe.each([
+    ["is still tagged", (whole: string) => ({ [sessionFile]: whole })],
+    ["has moved", (whole: string, shown: string) => movedFiles(whole.replaceAll(" #private", ""), shown)],
+  ])("on what is private and %s", (_, filesOf) => {
+    const text = "Oars row the boats across the bay.";
+    const shown = sessionText("s1", "Boats", [reading("oars", oars)], text);
+
+    it.each([
+      ["a passage", `${shown}\nThe rent is overdue again. #private\n`, quoting("The rent is overdue", "Words", shared)],
+      [
+        "a reading",
+        sessionText("s1", "Boats", [reading("oars", oars), reading("boats", `${boats} #private`)], text),
+        citing("boats", "Words", shared),
+      ],
+    ])("stays with its session, and is neither shared nor exported: %s", async (_what, whole, note) => {
+      const { session, gathered, add, edit, where } = await openWithPdf(filesOf(whole, shown));
+      await add(session, note);
+      await expect(edit(session, note.id, shared)).rejects.toThrow("stays personal");
+      expect(where("Words")).toEqual([sessionNotes]);
+      expect(publicNotes(await gathered.all(session)).map(({ id }) => id)).not.toContain(note.id);
+    });
   });
 
   it("is shared only once the member has given a name, and later notes stay personal", async () => {
@@ -266,14 +291,14 @@ describe("changing a note's audience", () => {
     expect(["One", "Two", "Open"].map(where)).toEqual(expected);
   });
 
-  it("to personal takes a note that private text may continue, along with that text", async () => {
+  it("to personal takes a note along with the private text below it, and the others stay held back", async () => {
     const text = `${typed("One")}### Doubts #private\n\n${typed("Two")}`;
-    const { session, edit, read, where } = await openLibrary({ files: { [groupNotes]: text } });
+    const { session, gathered, edit, read, where } = await openLibrary({ files: { [groupNotes]: text } });
     await edit(session, "n-one", personal);
-    expect([["One", "Two"].map(where), read(groupNotes).includes("n-one")]).toEqual([
-      [[sessionNotes], [sessionNotes]],
-      false,
-    ]);
+    expect(["One", "Doubts", "Two"].map(where)).toEqual([[sessionNotes], [sessionNotes], [groupNotes]]);
+    expect(read(groupNotes)).not.toContain("n-one");
+    const notes = await gathered.all(session);
+    expect([notes.find(({ id }) => id === "n-two")?.coveredBy, publicNotes(notes)]).toEqual(["other mark", []]);
   });
 
   it("to personal takes a summary that may continue a private note, although that note's id is a duplicate", async () => {

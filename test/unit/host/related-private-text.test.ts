@@ -1,7 +1,8 @@
 // The texts that the editor offers for a question may be sent to a model, so none of them is private or a note.
 import { expect, it, vi } from "vitest";
+import { minutesFileOf } from "../../../src/reading/publishing/audience";
 import { openPdf } from "../../stand-in/window";
-import { boats, noteSaying, offer, openBoats, openClub, sessionFile } from "./club";
+import { boats, movedFiles, noteSaying, offer, openBoats, openClub, sessionFile } from "./club";
 
 vi.mock("vscode", () => import("../../stand-in/vscode"));
 
@@ -26,41 +27,63 @@ readings:
 
 ## Mooring
 
-${about("PUBLIC1")} <!-- SECRET1 --> %% SECRET2 %%
-
-## Tides
-
-${about("SECRET3")} #private
-
-## Plans #private
-
-${about("SECRET4")}
-
-## Minutes
-
-${about("SECRET5")}
+${about("PUBLIC1")}
 `;
+const moved = `\n## Plans\n\n${about("SECRET1")}\n`;
 
 const remark = (title: string, word: string, tag = ""): string =>
   `> [${title}](lab:none)\n\n> words about ${word}\n\n${about(word)}${tag}\n\n`;
 const idea = (id: string, text: string): string =>
   `  - id: ${id}\n    title: Ferry ${id}\n    summary: Ferries.\n    names: [ferry]\n    text: ${text}\n`;
+const remarksFile = "/club/sessions/spring/remarks/boats.md";
+const ideasFile = "/club/sessions/ideas.yaml";
+const remarks = `## §1 Introduction\n\n${remark("Where is a ferry moored?", "PUBLIC2")}`;
+const ideas = `ideas:\n${idea("one", about("PUBLIC3"))}`;
 const files = {
-  [sessionFile]: session(),
-  "/club/sessions/spring/remarks/boats.md":
-    `## §1 Introduction\n\n${remark("Where is a ferry moored?", "PUBLIC2")}` +
-    remark("Who moors a ferry?", "SECRET6", " #private"),
-  "/club/sessions/ideas.yaml": `ideas:\n${idea("one", about("PUBLIC3"))}${idea("two", `"${about("SECRET7")} #private"`)}`,
+  ...movedFiles(session() + moved, session()),
+  [`/club/sessions/spring/${minutesFileOf("1-boats.md")}`]: `## Minutes\n\n${about("SECRET2")}\n`,
+  [remarksFile]: remarks,
+  [ideasFile]: ideas,
 };
 const request = { question: "where is the ferry moored by the harbour master?", selection: "", reading: "boats" };
 const markers = (result: unknown): readonly string[] =>
   [...new Set(JSON.stringify(result).match(/(?:PUBLIC|SECRET)\d/g))].toSorted();
 
-it("leaves out comments, private text, minutes and notes", async () => {
-  const { services } = await openClub({ files });
+/** Returns the markers that the reader is shown, and those that a model gets. */
+async function related(texts: Readonly<Record<string, string>>) {
+  const { services } = await openClub({ files: { ...files, ...texts } });
   const { call, change } = await openBoats(services);
   await change({ kind: "add", note: noteSaying(about("SECRET8")) });
-  expect(markers(await call("related", request))).toEqual(["PUBLIC1", "PUBLIC2", "PUBLIC3"]);
+  const { items, context } = await call("related", request);
+  return { shown: markers(items), sent: markers(context) };
+}
+
+/** Without a remark or an idea to outrank it, a session's own prose is the closest text. */
+const proseAlone = { [remarksFile]: "", [ideasFile]: "" };
+
+it("leaves out moved text, minutes and notes, and offers a model none of the session's own prose", async () => {
+  expect(await related(proseAlone)).toEqual({ shown: ["PUBLIC1"], sent: [] });
+});
+
+it.each(["#private", "<!-- Aside -->", "%% Aside %%"])(
+  "leaves out all the prose of a session with %s",
+  async (mark) => {
+    const text = `${session()}\n${about("SECRET3")} ${mark}\n`;
+    expect(await related({ ...proseAlone, [sessionFile]: text })).toEqual({ shown: [], sent: [] });
+  },
+);
+
+it.each([
+  ["both have no mark", {}, ["PUBLIC2", "PUBLIC3"]],
+  [
+    "a remark is tagged",
+    { [remarksFile]: remarks + remark("Who moors a ferry?", "SECRET6", " #private") },
+    ["PUBLIC3"],
+  ],
+  ["an idea is tagged", { [ideasFile]: ideas + idea("two", `"${about("SECRET7")} #private"`) }, ["PUBLIC2"]],
+])("offers the files of remarks and ideas whole or not at all, if %s", async (_, texts, expected) => {
+  const { shown, sent } = await related(texts);
+  expect([shown.filter((marker) => marker.startsWith("SECRET")), sent]).toEqual([[], expected]);
 });
 
 it("forgets a text as soon as it is made private", async () => {

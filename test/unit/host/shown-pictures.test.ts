@@ -70,14 +70,14 @@ it("an exported note does not get the picture that a private note shows under th
   expect(disk.textsUnder("/reader/out")["brief.html"]).toContain("Shared My sketch.jpg");
 });
 
-it("both HTML exports render a note as its card does, without its private pictures", async () => {
+it("both HTML exports render a note as its card does, and no picture of a private note", async () => {
   let count = 0;
   const user: User = ({ kind, choices }) =>
     kind === "notification" ? undefined : kind === "save" ? `/reader/out/${count++}.html` : choices[0];
   const { services, disk, settle } = await openClub({ files, user });
   const { call, change } = await openBoats(services);
-  const text = String.raw`**Half** is $\frac{n}{2}$ ${pasted("mine")} ![Far](https://example.org/a.png) <!-- private -->${pasted("secret")}<!-- /private -->`;
-  const texts = [text, `${pasted("secret")} #private`];
+  const text = String.raw`**Half** is $\frac{n}{2}$ ${pasted("mine")} ![Far](https://example.org/a.png)`;
+  const texts = [text, `${pasted("secret")} #private`, `${pasted("secret")} <!-- Aside -->`];
   for (const [at, body] of texts.entries()) await change({ kind: "add", note: noteSaying(body, `n-${at}`) });
   await services.run("idsrg.exportSession", undefined);
   const items = texts.map((each) => ({ context: "", text: each }));
@@ -93,26 +93,29 @@ it("both HTML exports render a note as its card does, without its private pictur
   }
 });
 
-/** Exports notes with a pasted picture, an embedded one, an area's image, and three that must not leave. */
+/** Exports notes with a pasted picture, an embedded one, an area's image, and four that must not leave. */
 async function exportPictures(name: string, format: string) {
   const user: User = ({ kind, choices }) =>
     kind === "notification"
       ? undefined
       : kind === "save"
         ? `/reader/out/${name}`
-        : choices[format === "Markdown" && choices.length === 2 ? 1 : 0];
+        : choices[format === "Markdown" && choices[0] === "HTML" ? 1 : 0];
   const area = { [`${home}/pictures/n-2.png`]: "AREA", [`${home}/pictures/n-3.png`]: "SECRET" };
   const { services, disk, settle } = await openClub({ files: { ...files, ...area }, user });
   const { call, change } = await openBoats(services);
-  const text = `${pasted("mine")} ![[My sketch.jpg|200]] ![Mine](../../passport.png) %%${pasted("secret")}%%`;
+  const text = `${pasted("mine")} ![[My sketch.jpg|200]] ![Mine](../../passport.png)`;
+  const commented = `${pasted("secret")} %%${pasted("secret")}%%`;
   await change({ kind: "add", note: noteSaying(text) });
+  await change({ kind: "add", note: noteSaying(commented, "n-4") });
   for (const [id, body] of Object.entries({ "n-2": "A figure", "n-3": `${pasted("secret")} #private` })) {
     const box = { left: 0, right: 9, top: 9, bottom: 0 };
     const citation = { reading: "boats", page: "1", quotation: "", area: box, picture: `../pictures/${id}.png` };
     await change({ kind: "add", note: { ...noteSaying(body, id), citation } });
   }
+  const items = [text, commented].map((each) => ({ context: "", text: each }));
   if (format !== "brief") await services.run("idsrg.exportSession", undefined);
-  else await call("exportBrief", { title: "B", subtitle: "", lists: [{ title: "N", items: [{ context: "", text }] }] });
+  else await call("exportBrief", { title: "B", subtitle: "", lists: [{ title: "N", items }] });
   await settle();
   const { [name]: main = "", ...others } = disk.textsUnder("/reader/out");
   return { main, others };

@@ -23,6 +23,9 @@ import {
   titleOf,
 } from "../../../../src/reading/notes/notes";
 import type { Session } from "../../../../src/reading/model/session";
+import { textsAfterMove } from "../../../../src/reading/season/moved-text";
+import { readSeason } from "../../../../src/reading/season/read-season";
+import { known } from "../session/known-labs";
 import { parse, sessionText } from "../session/session-text";
 
 const reading = (id: string, title: string, role = "primary"): string =>
@@ -107,15 +110,30 @@ it("edits, deletes and finds the note that is named, wherever it stands", () => 
 });
 
 describe("a note is private", () => {
-  it("if it is on a private point or a private reading, and not otherwise", () => {
+  const whole = sessionText({ readings: reading("one", "One") + reading("own", "Our draft #private") }, body);
+  const shown = sessionText({ readings: reading("one", "One") }, body.slice(0, body.indexOf("\n::: point s9.first.2")));
+  const afterMove = (text: string) => textsAfterMove("9-test.md", { text, moved: "" }, shown);
+
+  it.each([
+    ["have moved", afterMove(whole), ["n-point", "n-draft"]],
+    ["have moved without a tag", afterMove(whole.replaceAll(" #private", "")), ["n-point", "n-draft"]],
+    [
+      "are still tagged, which withholds the others too",
+      new Map([["9-test.md", whole]]),
+      ["n-open", "n-point", "n-public", "n-draft"],
+    ],
+  ])("if it is on a point or a reading that is not published, when the private ones %s", (_, texts, expected) => {
+    const files = [...texts].map(([fileName, source]) => ({ fileName, source }));
+    const written = readSeason(undefined, "club", files, known).season.sessions[0]!;
     const notes = [
       note("open", on({ point: "s9.first.1" })),
       note("point", on({ point: "s9.first.2" })),
       note("public", citing("one", "1")),
       note("draft", citing("own", "1")),
     ];
-    const covered = read(filesWith(...notes)).notes.filter(({ coveredBy }) => coveredBy === "passage");
-    expect(covered.map(({ id }) => id)).toEqual(["n-point", "n-draft"]);
+    const { markdown, anchors } = addNotes(none, written, notes)!;
+    const covered = readNotes(markdown, anchors, written).notes.filter(({ coveredBy }) => coveredBy === "passage");
+    expect(covered.map(({ id }) => id).toSorted()).toEqual(expected.toSorted());
   });
 
   it("if its tag has left the file, to which the next save restores it", () => {

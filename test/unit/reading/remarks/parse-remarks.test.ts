@@ -6,6 +6,7 @@ import { borrowGuides } from "../../../../src/reading/path/borrow-guides";
 import { outlineOf } from "../../../../src/reading/path/outline";
 import { renderPath } from "../../../../src/reading/path/render-path";
 import { withSettingsOf } from "../../../../src/reading/model/scene";
+import { publicSession } from "../../../../src/reading/publishing/privacy";
 import type { Remark } from "../../../../src/reading/remarks/remark";
 import { renderRemarks } from "../../../../src/reading/remarks/reading-remarks";
 import { SearchIndex } from "../../../../src/reading/search/search-index";
@@ -24,7 +25,7 @@ paxos: Lima = p
 
 > To keep [the vote](step:asked) safe … [its value](watch:vote) ... [a leader adopts it](rule:paxos/B3 "Tea / Coffee / Why.") at last
 
-The quorum of B<sub>2</sub> [answers](step:end). <!-- Reword. -->
+The quorum of B<sub>2</sub> [answers](step:end).
 
 <!-- key -->
 | Symbol | Meaning |
@@ -61,6 +62,14 @@ it("reads a remark's cue, fragments, text and key", () => {
     { words: "a leader adopts it at last" },
   ]);
   expect(referencedLabIds(session)).toContain("paxos");
+});
+
+const commented = full.replace("(step:end).", "$& <!-- Reword. -->");
+
+it("makes a remark with a comment private as a whole", () => {
+  const { remarks, season, session } = annotated(commented);
+  expect(remarks).toMatchObject([{ text: "The quorum of B2 answers.", isPrivate: true }]);
+  expect(renderRemarks({ season, session: publicSession(session), reading: "tides" }, knownLabs).remarks).toEqual([]);
 });
 
 const chart = "lab:parliament/ballots";
@@ -141,9 +150,12 @@ it("never takes a remarks file for a session", () => {
   expect(season.sessions.map(({ id }) => id)).toEqual(["s1"]);
 });
 
-it("lends a guide's remarks together with its plan", () => {
+it.each([
+  ["lends a guide's remarks together with its plan", full, ["read:ours/2"]],
+  ["lends no remark that has a comment", commented, []],
+])("%s", (_, remarks, lent) => {
   const linked = sessionSource.replace("authors: []", "authors: []\n    link: https://example.org/tides.pdf");
-  const files = Object.entries({ "guide.md": `${linked}An article.\n`, [remarksPath]: full });
+  const files = Object.entries({ "guide.md": `${linked}An article.\n`, [remarksPath]: remarks });
   const guide = readSeason(
     undefined,
     "g",
@@ -156,7 +168,7 @@ it("lends a guide's remarks together with its plan", () => {
     const subject = { season, session: borrowGuides(session, [guide]), reading: "ours" };
     return renderRemarks(subject, knownLabs).remarks.map(({ step }) => step);
   };
-  expect(stepsFor("")).toEqual(["read:ours/2"]);
+  expect(stepsFor("")).toEqual(lent);
   expect(stepsFor("    plan: [{ read: Tides }]\n")).toEqual([]);
 });
 

@@ -8,6 +8,7 @@ import { GatheredNotes } from "../../src/host/notes/gathered-notes";
 import { isConflictCopy } from "../../src/reading/conflict-copies";
 import { fingerprintOfBytes } from "../../src/reading/papers/fingerprint";
 import { isPrivateNote, publicSession } from "../../src/reading/publishing/privacy";
+import { textsAfterMove } from "../../src/reading/season/moved-text";
 import { copyName, copySuffixes } from "../copy-names";
 import { home, openPdf, pdfSaying, sharingAs } from "../stand-in/window";
 import { boats, clubFiles, noteSaying, openClub, seasonFile, sessionFile } from "../unit/host/club";
@@ -172,6 +173,14 @@ it.each(Object.entries(copySuffixes).map((each, at) => [...each, at] as const))(
         for (const [path, text] of Object.entries(files).filter(([each]) => each.includes("/sessions/")))
           if (path.includes(suffix)) disk.remove(path);
           else disk.put(path, text.replace(/\ndraft: true| #private/, "").replace("rent.", "$& #private"));
+        await settle();
+        await expect(publish()).rejects.toThrow("This is tagged as private");
+
+        const { fileName } = entry.session;
+        const folder = `/club/sessions/${entry.seasonName}`;
+        const text = disk.textsUnder(folder)[fileName]!;
+        for (const [name, after] of textsAfterMove(fileName, { text, moved: "" }, text.split("\n## Money")[0]!))
+          disk.put(`${folder}/${name}`, after);
         await settle();
         // If either file may be the original, a note that one of them lacks may have been withdrawn.
         await expectSiteLikeEditor(renamed.includes("sharedNotes") && !isConflictCopy(copyName(groupFile, suffix)));

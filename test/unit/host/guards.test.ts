@@ -2,6 +2,7 @@
 import { beforeAll, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { registerMcpServer } from "../../../src/host/activation/assistants";
 import { RealProgramRunner } from "../../../src/host/panels/simulation/real-programs";
+import { minutesFileOf } from "../../../src/reading/publishing/audience";
 import type { PublishRequest } from "../../../src/site/publishing";
 import { fake } from "../../stand-in/fake";
 import { window, world } from "../../stand-in/vscode";
@@ -265,15 +266,16 @@ it("an assistant gets a paper's text but none of the reader's notes, until it is
   expect(filesWith("", "/reader/.idsrg")).toEqual([]);
 });
 
-it.each([
-  ["", []],
-  ["audience: internal", ["Mei", "We met"]],
-])("with %j in season.md, a session's exports have the names and minutes %j", async (audience, expected) => {
-  const body = '::: point w1.g.1 by="Mei"\nWhy row?\n:::\n\n## Minutes\n\n### We met\n';
+const minutes = "## Minutes\n\n### We met\n";
+
+/** Returns a function for each format that exports a session with a named question. */
+async function exportsOf(audience: string, ending: string, filed = "") {
+  const body = `::: point w1.g.1 by="Mei"\nWhy row?\n:::\n\n${ending}`;
   const { services } = await openClub({
     files: {
       "/club/sessions/web/season.md": `---\nid: web\ntitle: Web\n${audience}\n---\n`,
       "/club/sessions/web/1.md": `---\nid: w1\nnumber: 1\ntitle: A\nwhen: soon\nreadings: []\ngroups: [{ id: g, title: G }]\n---\n${body}`,
+      [`/club/sessions/web/${minutesFileOf("1.md")}`]: filed,
     },
   });
   const entry = (await services.library.session("web/w1"))!;
@@ -285,10 +287,24 @@ it.each([
     pictureFile: () => undefined,
     drawingFile: () => undefined,
   });
-  const texts = [entry.asHtml(options, []), entry.asMarkdown(options, [])];
-  for (const text of texts) expect(text).toContain("Why row?");
-  expect([...new Set(texts.join().match(/Mei|We met/g))].toSorted()).toEqual(expected);
+  return [() => entry.asHtml(options, []), () => entry.asMarkdown(options, [])];
+}
+
+it("a public season's exports stop at minutes in the session's own file", async () => {
+  for (const run of await exportsOf("", minutes)) expect(run).toThrow("1.md:13: This looks like minutes");
 });
+
+it.each([
+  ["", "", minutes, []],
+  ["audience: internal", minutes, "", ["Mei", "We met"]],
+])(
+  "with %j in season.md, an export has only the names and minutes allowed",
+  async (audience, ending, filed, expected) => {
+    const texts = (await exportsOf(audience, ending, filed)).map((run) => run());
+    for (const text of texts) expect(text).toContain("Why row?");
+    expect([...new Set(texts.join().match(/Mei|We met/g))].toSorted()).toEqual(expected);
+  },
+);
 
 describe("publishing", () => {
   it("asks for the folder once, and later only about new text", async () => {

@@ -24,8 +24,8 @@ export interface ChangeTarget extends SharedFile {
 
 const attemptsMax = 60;
 /**
- * The number of refused edits or saves after which to give up. Refusals are brief during a reload or typing, but
- * persist during a conflict.
+ * The number of refused edits or saves after which to give up. Refusals are brief during a reload, but persist during
+ * a conflict.
  */
 const refusalsMax = 5;
 /** How long to wait before verifying a write, so as to detect writers that ignore the lock. */
@@ -38,6 +38,7 @@ export function applyChange(file: ChangeTarget, change: Change): Promise<void> {
 async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<void> {
   let written: string | undefined;
   let refusals = 0;
+  let refused: string | undefined;
   let flushed: string | undefined;
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     // After a write, this read verifies it and reports the new content.
@@ -48,13 +49,15 @@ async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<v
     // An editor that has not caught up with the disk could not save.
     const document = file.dirtyDocument() ?? (visible?.text() === before ? visible : undefined);
     if (document) {
-      const outcome = await whileLocked(file, before, () => changeDocument(document, change));
+      const outcome = await whileLocked(file, before, () => changeDocument(file, document, change));
       if (outcome === undefined) await file.sleep(backoffMs() * (attempt + 1));
       if (outcome === undefined || outcome === "outdated") continue;
       if (outcome !== "refused") {
         if (await isOnDisk(file, document, outcome.saved)) return file.onRead(document.text());
         continue;
       }
+      // A keystroke also refuses an edit or a save, so only the refusals of one and the same text add up.
+      if (document.text() !== refused) [refused, refusals] = [document.text(), 0];
       if (++refusals === refusalsMax)
         throw errorWithRemedy(
           "The file has unsaved edits that could not be saved. Save it in its editor, then try again.",
@@ -96,6 +99,7 @@ const backoffMs = (): number => (crypto.getRandomValues(new Uint8Array(1))[0] ??
  * therefore made in the editor, and saved with those edits.
  */
 async function changeDocument(
+  file: ChangeTarget,
   document: OpenDocument,
   change: Change,
 ): Promise<{ readonly saved: string } | "outdated" | "refused"> {
@@ -104,5 +108,6 @@ async function changeDocument(
   if (document.text() !== before) return "outdated";
   if (after !== before && !(await document.replace(after))) return document.text() === before ? "refused" : "outdated";
   const saved = document.text();
-  return (await document.save()) ? { saved } : "refused";
+  // A save that a keystroke overtakes reports a failure, although it has written the text.
+  return (await document.save()) || (await readWhenStable(file)) === saved ? { saved } : "refused";
 }

@@ -21,6 +21,7 @@ import {
   type TestSession,
 } from "../session-page";
 import { exportNotes, openPart, openRow } from "../../e2e/path-bar";
+import { movedFiles } from "../../unit/site/compat/moved-files";
 
 /** Opens a session at the first step of a kind, with every earlier step done. */
 async function openAt(entry: TestSession, part: string, options: SessionOptions = {}) {
@@ -370,7 +371,7 @@ caption: The Chamber
 });
 
 test("private questions are shaded", async () => {
-  const session = sessionFrom(`---
+  const source = `---
 id: own
 number: 1
 title: Locks
@@ -391,8 +392,10 @@ Who is leaving? #private
 ::: point own.g.3 under=own.g.2
 And when?
 :::
-`);
-  const { page } = await openAt(session, "check", { guides: "none" });
+`;
+  const [shown, moved] = movedFiles({ fileName: "1-own.md", source });
+  const files = { [`/club/sessions/club/${moved!.fileName}`]: moved!.source };
+  const { page } = await openAt(sessionFrom(shown!.source), "check", { guides: "none", files });
   const hatched = (selector: string) =>
     page
       .locator(selector)

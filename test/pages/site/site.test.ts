@@ -537,6 +537,7 @@ test("Back returns from a heading in the contents, and from a turn, to the reade
   await pane.waitFor();
   await page.goBack();
   await pane.waitFor({ state: "hidden" });
+  await expectNear(atTurn);
   await page.goForward();
   await pane.locator(".player.turn").waitFor();
   await page.reload();

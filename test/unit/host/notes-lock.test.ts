@@ -257,3 +257,14 @@ it("a linked file that a failed write has cut short gets its text back", async (
   };
   expect(await outcomes({ files: old, windows: [window] })).toEqual(["O refused"]);
 });
+
+it("a note is saved after more keystrokes than refusals are allowed", async () => {
+  let [text, keystrokes] = ["Typed", 0];
+  const document: OpenDocument = {
+    text: () => text,
+    replace: async (after) => (text = after) !== "",
+    save: async () => ++keystrokes > 8 || (text += "x") === "",
+  };
+  await allEndings({ files: {}, windows: [append("A", document)] });
+  expect(text).toMatch(/Ax{8}$/s);
+});

@@ -28,7 +28,7 @@ const PRIVACY: Guard = {
   code: /^src\/(?:base|reading|migrations|importer|site|host|cli)\//,
   tests: [
     /\/publishing\/|priva|refusals|secrets|ways-out|commentary|group-gate|attach-copies/,
-    /\/site\/(?:broken-filter|calls|clean-drawing|image-metadata|note-pictures|published-remarks|remarks|repository|shared-questions)\./,
+    /\/site\/(?:calls|clean-drawing|image-metadata|note-pictures|ordinary-situations|published-remarks|remarks|repository|shared-questions)\./,
   ],
 };
 

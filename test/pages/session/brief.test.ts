@@ -235,19 +235,20 @@ test("the brief shades the recap lines, guesses and notes that its export omits"
 
 test("a private scene is shaded on the stage, and its crossed-out sentence in the brief, which does not export it", async () => {
   const sentence = "Our ledger needs overlapping quorums.";
-  const session = sessionFrom(
-    sourceWith("", `## Ours #private\n\n> [An island](figure:island)\n\n[${sentence}](rule:dynamo/overlap)\n`),
-  );
+  const shown = sourceWith("", "");
+  const whole = sourceWith("", `## Ours\n\n> [An island](figure:island)\n\n[${sentence}](rule:dynamo/overlap)\n`);
+  const [session, files] = [sessionFrom(shown), movedFiles(whole, shown)];
   const seen = { sentence, harm: "A stale read", run: { lab: "dynamo", off: ["overlap"] } };
   const exported: ExportedBrief[] = [];
   const { page } = await open(session, withBrokenRule(atBrief, { lab: "dynamo", id: "overlap", seen }), {
+    files,
     intercept: { exportBrief: (brief) => exported.push(brief) },
   });
   await eventually(() => page.locator(".brief-mishap[data-private]").count()).toBe(1);
   await exportNotes(page);
   await eventually(() => exported.length).toBe(1);
   expect(JSON.stringify(exported)).not.toContain("ledger");
-  const guide = await open(session, { isOpen: false, done: [] });
+  const guide = await open(session, { isOpen: false, done: [] }, { files });
   await eventually(() => guide.page.locator("#stage[data-private]").count()).toBe(1);
   const caption = guide.page.locator("[data-cue] > figcaption");
   await caption.getByRole("link").focus();

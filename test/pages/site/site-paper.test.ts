@@ -76,7 +76,8 @@ beforeAll(async () => {
     "## §2.1 Sealing\n\n> [Why twelve seconds?](lab:none)\n\n> A lease lasts twelve seconds\n\nClocks drift.\n",
   );
   const args = [join(projectRoot, "dist/cli.js"), "site", "sessions/winter", "sessions/spring", "--out", "site"];
-  execFileSync(process.execPath, args, { cwd: project.root, stdio: "pipe" });
+  for (const more of [["--move-private"], []])
+    execFileSync(process.execPath, [...args, ...more], { cwd: project.root, stdio: "pipe" });
   preview = await startPreviewServer(project.out);
 });
 afterAll(() => {

@@ -1,6 +1,7 @@
 // A reader's own question, answered in the pane: in a paper, in a guide and under Notes.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
+import { movedTextBetween } from "../../../src/reading/season/moved-text";
 import { eventually } from "../../e2e/panels";
 import { openPart } from "../../e2e/path-bar";
 import { step } from "../../editor/step";
@@ -35,11 +36,12 @@ readings:
 
 The keeper lends out the only key.
 
-## Budget #private
+## Budget
 
 The ferry company pays Zqbudget for every lease that expires.
 `;
-const session = sessionFrom(source);
+const shown = source.replace(/\n## Budget[^]*/, "");
+const session = sessionFrom(shown);
 
 const remarks = `## §2.1
 
@@ -49,7 +51,10 @@ const remarks = `## §2.1
 
 A lease must expire because its holder may crash, and would then keep the lock for ever.
 `;
-const files = { "/club/sessions/club/remarks/island.md": remarks };
+const files = {
+  "/club/sessions/club/remarks/island.md": remarks,
+  "/club/sessions/club/members-only/1-own.md": movedTextBetween(source, shown),
+};
 const viewport = { width: 1138, height: 640 };
 const ownNote = {
   id: "n-own",

@@ -106,7 +106,7 @@ export async function mark(page: Page, span: WordSpan, kind: "Highlight" | "Note
   await page.getByRole("toolbar", { name: "Selection" }).getByRole("button", { name: kind }).click();
 }
 
-/** Focuses a note's card, which opens it and shows the handles of its passage. */
+/** Focuses a note's card, which opens it. */
 export async function openCard(page: Page, id: string): Promise<Locator> {
   const card = page.locator(`[data-note="${id}"]`).last();
   if ((await card.count()) === 0) await page.locator(".unfold").click();

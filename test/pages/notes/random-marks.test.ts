@@ -84,6 +84,7 @@ class Reader {
       case "drag": {
         const end = word < chosen.first || (word <= chosen.last && length % 2 === 0) ? "first" : "last";
         if (word === chosen[end]) return undefined;
+        await card.getByRole("button", { name: "Adjust" }).press("Enter");
         await dragHandle(page, end, word);
         this.#edit(id, { first: chosen.first, last: chosen.last, [end]: word });
         return `${label} adjusted.`;

@@ -11,6 +11,18 @@ import { type SeasonEntry, type SessionEntry, isGroupSeason } from "./catalogue"
 import type { LabIndex } from "./simulations/known-labs";
 import { topicTitleOf } from "./topics";
 
+/** A guide with a doubt lends none of its text, which would otherwise be missing without a reason. */
+const withheldGuides = ({ borrowed = [] }: Session, lenders: readonly Season[]): readonly Problem[] =>
+  lenders
+    .filter(
+      ({ id, sessions }) => sessions.some(({ doubts }) => doubts) && borrowed.some(({ season }) => season.id === id),
+    )
+    .map(({ id }) => ({
+      line: 0,
+      severity: "warning",
+      message: `The guide “${id}” has private text or a comment, so it is not shown here. Run Move Private Text.`,
+    }));
+
 interface SeasonContent extends ParsedSeason {
   readonly sessions: readonly Pick<SessionEntry, "session" | "problems" | "pdf">[];
 }
@@ -42,7 +54,8 @@ export function seasonEntry(parsed: SeasonContent, location: SeasonLocation, con
     const inFile = (path: string | undefined): readonly Problem[] => found.filter(({ file }) => file === path);
     const paths = new Set(found.flatMap(({ file }) => file ?? []));
     const remarksFiles = [...paths].map((path) => ({ uri: uriOf(path), problems: inFile(path) }));
-    return { session, pdf, problems: [...problems, ...inFile(undefined)], remarksFiles };
+    const all = [...problems, ...inFile(undefined), ...withheldGuides(session, lenders)];
+    return { session, pdf, problems: all, remarksFiles };
   });
   const rendererOf = memoize((session: Session) => typesetting.createNoteRenderer(season, session, labIndex));
   const exported = (session: Session, notes: readonly Note[]) => {

@@ -29,13 +29,9 @@ const remarks = `## §2.1 Sealing
 > [A sealed segment never accepts](rule:percolator/stillLocked "It refuses / It accepts / The money is counted twice.")
 
 Somebody may have erased it.
-
-> [Why twelve seconds? #private](lab:none)
-
-> A lease lasts twelve seconds
-
-A SECRET doubt.
 `;
+
+const privateRemark = "> [Why twelve seconds?](lab:none)\n\n> A lease lasts twelve seconds\n\nA SECRET doubt.\n";
 
 const lab = readFileSync(join(projectRoot, guideExamplePath, "percolator.lab.ts"), "utf8")
   .replace(/Large-scale Incremental[^"”]*/, ferryTitle)
@@ -56,6 +52,7 @@ test("remarks and their switches appear in an open paper, and then in its meetin
 
   await step("the assistant saves its files", async () => {
     write("sessions/ferry/guide.md", guide);
+    write("sessions/ferry/members-only/remarks/ferry.md", privateRemark);
     write("sessions/ferry/remarks/ferry.md", remarks);
     await page.locator(".remark-bar").waitFor({ state: "attached" });
     write("sessions/ferry/percolator.lab.ts", lab);

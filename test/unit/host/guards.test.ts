@@ -7,7 +7,17 @@ import type { PublishRequest } from "../../../src/site/publishing";
 import { fake } from "../../stand-in/fake";
 import { window, world } from "../../stand-in/vscode";
 import { highlight, home, openPdf, openSession, uriOf, sharingAs } from "../../stand-in/window";
-import { clubFiles, noteSaying, offer, offerDetails, openBoats, openClub, seasonFile, sessionFile } from "./club";
+import {
+  boats,
+  clubFiles,
+  noteSaying,
+  offer,
+  offerDetails,
+  openBoats,
+  openClub,
+  seasonFile,
+  sessionFile,
+} from "./club";
 import type { Prompt, User } from "./scripted-user";
 
 const { site, mcp } = vi.hoisted(() => ({
@@ -369,4 +379,15 @@ describe("publishing", () => {
     await services.run("idsrg.publishSeason", { season: "file:///club/sessions/spring", to: uriOf("/out") });
     expect([prompts, site.written.length, services.memory.get("site.folder")]).toEqual([[], 1, undefined]);
   });
+});
+
+it.each([
+  ["<!-- Reword. -->", [expect.stringContaining("Run Move Private Text")]],
+  ["", []],
+])("a session says why it lacks a guide that has %j", async (comment, expected) => {
+  const reading = `{ id: paper, role: primary, kind: paper, title: "${boats}", authors: [] }`;
+  const guide = `---\nid: harbour\ntitle: Harbour\nreadings: [${reading}]\n---\n\nWords. ${comment}\n`;
+  const { services } = await openClub({ files: { "/club/sessions/harbour/guide.md": guide } });
+  const { problems } = (await services.library.session("spring/s1"))!;
+  expect(problems.map(({ message }) => message).filter((text) => text.includes("“harbour”"))).toEqual(expected);
 });

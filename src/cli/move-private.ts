@@ -19,7 +19,7 @@ export async function moveCommand(
       console.log(`The text is back in the files of ${folder}.`);
       continue;
     }
-    const moved = await movePrivateText(folder);
+    const moved = await movePrivateText(folder, Date.now(), folders);
     for (const { path, lines } of moved)
       console.log([`Moved from ${path}:`, ...lines.map((line) => `  ${line}`), ""].join("\n"));
     console.log(

@@ -18,8 +18,12 @@ const describe = (moved: readonly MovedText[]): string =>
     )
     .join("\n");
 
-/** Returns false if the organiser has undone the move. */
-export async function moveFromSeasons({ library }: Services, folders: readonly vscode.Uri[]): Promise<boolean> {
+/** Returns false if the organiser has undone the move. `site` lists the seasons that are being published together. */
+export async function moveFromSeasons(
+  { library }: Services,
+  folders: readonly vscode.Uri[],
+  site = folders,
+): Promise<boolean> {
   if (!lazy.publishing || folders.some(({ scheme }) => scheme !== "file"))
     throw new Error(
       vscode.l10n.t("To move a season's private text, open its folder on your computer or on a remote machine."),
@@ -31,7 +35,14 @@ export async function moveFromSeasons({ library }: Services, folders: readonly v
   const { movePrivateText, undoMove, withBorrowedGuides } = await lazy.publishing();
   const results = new Map<string, readonly MovedText[]>();
   for (const folder of await withBorrowedGuides(folders.map(({ fsPath }) => fsPath)))
-    results.set(folder, await movePrivateText(folder));
+    results.set(
+      folder,
+      await movePrivateText(
+        folder,
+        Date.now(),
+        site.map(({ fsPath }) => fsPath),
+      ),
+    );
   const moved = [...results.values()].flat();
   if (moved.length === 0) return true;
   await library.refresh();
@@ -59,7 +70,7 @@ export async function movePrivateText(services: Services, subject: unknown): Pro
   const own = (await services.library.catalogue()).filter(({ origin }) => origin === "workspace");
   const seasons = own.filter(({ folder }) => !(subject instanceof vscode.Uri) || folder === String(subject));
   const folders = seasons.map(({ folder }) => vscode.Uri.parse(folder, true));
-  if (!(await moveFromSeasons(services, folders))) return;
+  if (!(await moveFromSeasons(services, folders, []))) return;
   // What is left needs its author's judgement.
   const [first] = (await services.library.catalogue())
     .filter(({ folder }) => seasons.some((each) => each.folder === folder))

@@ -10,6 +10,7 @@ import { findMinutes } from "../../reading/minutes/minutes";
 import { withMinutesSection } from "../../reading/minutes/write-minutes";
 import { withdrawnQuestions } from "../../reading/minutes/withdrawn-minutes";
 import {
+  audienceOf,
   ignoreFile,
   mayPublish,
   membersOnlyFolder,
@@ -239,8 +240,17 @@ async function withCallsOfSeasons(guide: SeasonFolder): Promise<SeasonFolder> {
 const apply = (folder: string, changes: readonly Change[]): void =>
   editFiles(changes.map(({ name, before, after }) => ({ path: join(folder, name), before, after })));
 
-export async function movePrivateText(folder: string, now = Date.now()): Promise<readonly MovedText[]> {
-  const stored = await withCallsOfSeasons(await readSeasonFolder(folder, createLabRegistry(shippedLabs)));
+/** `site` lists the seasons that are published together. An internal one is public beside a public one. */
+export async function movePrivateText(
+  folder: string,
+  now = Date.now(),
+  site: readonly string[] = [],
+): Promise<readonly MovedText[]> {
+  const read = (each: string): Promise<SeasonFolder> => readSeasonFolder(each, createLabRegistry(shippedLabs));
+  const own = await withCallsOfSeasons(await read(folder));
+  const others = await Promise.all((site.includes(folder) ? site : []).filter((each) => each !== folder).map(read));
+  const audience = audienceOf([own, ...others].map(({ season }) => season));
+  const stored = { ...own, season: { ...own.season, audience } };
   const move = new Move(folder);
   await moveFromMarkdown(move, stored, now);
   await moveFromOtherFiles(move, stored);

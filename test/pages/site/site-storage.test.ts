@@ -4,7 +4,7 @@ import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
 import { type PreviewServer, startPreviewServer } from "../../../src/site/preview-server";
-import { prepareSite } from "../../../src/site/publishing";
+import { movePrivateText, prepareSite } from "../../../src/site/publishing";
 import { sharedBrowser } from "../../editor/browser";
 import { projectRoot } from "../../editor/paths";
 import { WAIT_MS } from "../../editor/timeouts";
@@ -18,9 +18,9 @@ let preview: PreviewServer;
 
 beforeAll(async () => {
   cpSync(releasedFolder, root, { recursive: true });
-  await (
-    await prepareSite({ folders: [season, join(root, "sessions/ferries")], out, installation: projectRoot })
-  ).write();
+  const folders = [season, join(root, "sessions/ferries")];
+  for (const folder of folders) await movePrivateText(folder, Date.now(), folders);
+  await (await prepareSite({ folders, out, installation: projectRoot })).write();
   preview = await startPreviewServer(out);
 });
 afterAll(() => {

@@ -39,7 +39,8 @@ export const isCallRecord = (data: JsonObject): boolean =>
 export function parseCallRecords(list: readonly unknown[], lines: readonly number[]): ParseResult {
   const history: Operation[] = [];
   const lineOf: number[] = [];
-  const [recordIds, requestIds] = [new Set<string>(), new Set<string>()];
+  const recordIds = new Set<string>();
+  const requestIds = new Set<string>();
   let omittedCount = 0;
   let omission: string | undefined;
   for (const [index, data] of list.entries()) {

@@ -157,7 +157,8 @@ export class ReadingProgress {
   /** Returns false if the position does not belong in the file. */
   #putInFile(table: Table, key: readonly string[], value: unknown, fields: JsonObject): boolean {
     if (!this.#positions?.accepts(key[0] ?? "")) return false;
-    const [record, name] = [this.#record(key), entryName(table, key)];
+    const record = this.#record(key);
+    const name = entryName(table, key);
     if (!isSameJson(record[name], value))
       void this.#positions.store
         .update(recordKey(this.#positions, key), { ...record, [name]: value, ...fields })

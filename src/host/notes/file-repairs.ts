@@ -164,7 +164,8 @@ export class FileRepairs {
     if (refusal !== undefined) throw new Error(refusal);
     const allAnchors = anchorTexts.reduce((merged, text) => mergeMissingAnchors(merged, text));
     const notesIn = (text: string): readonly Note[] => readNotes(text, allAnchors, session).notes;
-    const [ours, theirs] = [notesIn(await this.#disk.read(original.markdown)), notesIn(copied)];
+    const ours = notesIn(await this.#disk.read(original.markdown));
+    const theirs = notesIn(copied);
     // A sync program settles each file's conflict separately, so either side's tombstones may be in either file.
     const anchorFiles = anchorTexts.map((text) => parseAnchorsFile(text) ?? {});
     const deletedHere = deletedElsewhere(theirs, ours, anchorFiles);

@@ -47,7 +47,9 @@ function questionsIn({ run }: LabPosition, { predictions = [] }: Scenario) {
   return new Map(
     predictions.flatMap(({ id, ask, answers }) => {
       const index = steps.get(id) ?? -1;
-      const [event, before, after] = [run.events[index], run.worlds[index], run.worlds[index + 1]];
+      const event = run.events[index];
+      const before = run.worlds[index];
+      const after = run.worlds[index + 1];
       const answer = event && before && after && answers.find((one) => one.holds(event, after, before));
       return answer ? [[index, { ask, options: answers.map(({ text }) => asOption(text)), answer }] as const] : [];
     }),

@@ -2,19 +2,20 @@
 import { describe, expect, it } from "vitest";
 import { pictureDrawing } from "../../../src/lab-kit/charts/study-drawing";
 import bandits from "../../../src/labs/charts/bandits/lab";
-import { nextDoor } from "../../../src/labs/charts/bandits/tokyo";
+import { favouriteOf, nextDoor, practice, storySeed } from "../../../src/labs/charts/bandits/tokyo";
 import {
   batchMove,
   callMove,
   linkMove,
+  learnerMoves,
   memoryMove,
-  replayMove,
+  steerTokyo,
   type SteeredTokyo,
 } from "../../../src/labs/charts/bandits/tokyo-steering";
 import { seededRandom } from "../../../src/labs/charts/language-model/corpus";
 import { builtInCorpus } from "../../../src/labs/charts/parrots/corpora";
 import parrots from "../../../src/labs/charts/parrots/lab";
-import { filterMove, startMove, type Writing } from "../../../src/labs/charts/parrots/writing";
+import { shelfMove, wordMove, type Writing } from "../../../src/labs/charts/parrots/writing";
 import { placeMarks } from "../../../src/views/chart/placed-marks";
 import { plainText } from "../../../src/views/draw/rich-text";
 import { handoverTargetOf, openStudy, withMoves } from "../../../src/webview/chart/study-state";
@@ -24,7 +25,8 @@ function frameOf<D>(study: typeof bandits, id: string, moves: string) {
   const picture = study.findings.find((one) => one.id === id)!.picture!;
   const data = picture.compute({}, picture.seed!, { text: moves });
   const drawing = pictureDrawing(picture, data);
-  return { ...drawing, data: data as D, moves, words: `${drawing.card?.title}. ${plainText(drawing.headline)}` };
+  const paragraphs = [drawing.headline, ...(drawing.card?.more ?? [])].map(plainText);
+  return { ...drawing, data: data as D, moves, words: `${drawing.card?.title}. ${paragraphs.join(" ")}` };
 }
 
 /** Presses the main button until the lesson ends. */
@@ -48,11 +50,32 @@ describe.each([bandits, parrots])("the lesson of $id", (study) => {
       const offers = [
         ...placeMarks(marks).filter((mark) => mark.kind === "target"),
         ...card!.others,
+        ...(card!.options ?? []),
         ...(next ? [next] : []),
       ];
       moves += offers[Math.floor(random() * offers.length)]!.move;
     }
     expect(followed(study, moves).at(-1)!.card!.status, moves).toBe("won");
+  });
+
+  it("plays every answer out, and says what would have followed from a wrong one", () => {
+    const questions = followed(study).filter(({ card }) => card!.options!.length > 0);
+    expect(questions.length).toBeGreaterThan(2);
+    for (const { moves, card, words } of questions) {
+      expect(words.match(/\?/g), words).toHaveLength(1);
+      const after = card!.options!.map(({ move }) => frameOf(study, "lesson", moves + move));
+      const verdicts = after.flatMap((frame) => frame.card!.verdict ?? []);
+      if (verdicts.length === 0) expect(new Set(after.map((frame) => frame.words)).size).toBe(after.length);
+      else expect(verdicts.filter(({ reply }) => reply === "").map(({ text }) => text)).toEqual(["You were right."]);
+      for (const frame of after) expect(followed(study, frame.moves).at(-1)!.card!.status).toBe("won");
+    }
+  });
+
+  it("returns from a detour to the stop that it left", () => {
+    const { moves, data, words } = followed(study)[5]!;
+    const detour = frameOf(study, "lesson", `${moves}1`);
+    expect(detour.words).not.toBe(words);
+    expect(frameOf(study, "lesson", detour.moves + detour.next!.move).data).toEqual(data);
   });
 
   it("ignores moves that it does not know", () => {
@@ -80,39 +103,43 @@ describe("Tokyo", () => {
 
   /** Counts the calls over the slow link until the replica next door is no longer the favourite. */
   function wastedIn(moves: string): number {
-    const { calls } = frameOf<SteeredTokyo>(bandits, "lesson", moves).data;
-    const switchAt = calls.findIndex(
-      ({ estimates, roundTrip }) => roundTrip === 200 && estimates[nextDoor] !== Math.max(...estimates),
-    );
+    const calls = steerTokyo(moves, storySeed, 1000).calls.slice(practice);
+    const switchAt = calls.findIndex((call) => favouriteOf(call) !== nextDoor);
     return calls.filter(({ roundTrip }, at) => roundTrip === 200 && at <= switchAt).length;
   }
 
-  it("rewrites no earlier call, except when it replays the fault", () => {
-    const frames = followed<SteeredTokyo>(bandits);
-    const [before, replayed] = frames.slice(-2).map(({ data }) => data.calls);
-    for (const { data } of frames.slice(0, -1)) expect(before!.slice(0, data.calls.length)).toEqual(data.calls);
-    const faultAt = frames.at(-1)!.data.plans.findIndex(({ slow }) => slow.length > 0);
-    expect([frames.at(-2)!.next!.move, replayed!.slice(0, faultAt)]).toEqual([replayMove, before!.slice(0, faultAt)]);
-  });
+  const stopTitled = (title: string, moves = "") =>
+    followed<SteeredTokyo>(bandits, moves).find(({ words }) => words.startsWith(title))!;
 
   it("draws its moral from the same fault, with and without fading", () => {
-    const { moves, words } = followed(bandits).at(-1)!;
-    const beforeFault = moves.slice(0, moves.indexOf(linkMove(nextDoor)) + 1);
+    const beforeFault = learnerMoves(practice) + linkMove(nextDoor);
     const fading = wastedIn(beforeFault + memoryMove + batchMove.repeat(5));
     const remembering = wastedIn(beforeFault + batchMove.repeat(5));
     expect(2 * fading).toBeLessThan(remembering);
-    expect(words).toContain(`after ${fading} calls over the slow link, and is now Seoul`);
-    expect(words).toContain(`If old rewards never fade, the same fault costs ${remembering} calls.`);
-    expect(frameOf(bandits, "lesson", beforeFault + batchMove.repeat(2)).words).toMatch(
-      new RegExp(`after ${remembering} calls.* If old rewards fade, the same fault costs ${fading} calls`),
-    );
+    expect(stopTitled("Tokyo lets go").words).toContain(`after ${fading} slow calls instead of ${remembering},`);
   });
 
-  it.each([
-    ["rrdrrrrrrmn", "If old rewards fade"],
-    ["rrdmrrmn", "If old rewards never fade"],
-  ])("compares with the memory that it did not have when it switched: %s", (moves, moral) => {
-    expect(frameOf(bandits, "lesson", moves).words).toContain(moral);
+  it("pays more for exploring than for loyalty, whichever two peers the reader calls first", () => {
+    for (const moves of ["01", "02", "04", "10", "12", "14", "20", "21", "24", "40", "41", "42"]) {
+      const [, exploring, loyal] = /next door, and earned (\S+) where loyalty earns (\S+)\./.exec(
+        stopTitled("One stranger", moves).words,
+      )!;
+      expect(Number(exploring), moves).toBeGreaterThan(Number(loyal));
+    }
+  });
+
+  it("bears out what it says of the slow link and of its repair", () => {
+    const isNextDoorFavoured = (title: string) => favouriteOf(stopTitled(title).data.calls.at(-1)!) === nextDoor;
+    const titles = [
+      "It has learned",
+      "Tokyo is living",
+      "Exploring does not",
+      "Tokyo lets go",
+      "The best peer",
+      "Chance",
+    ];
+    expect(titles.map(isNextDoorFavoured)).toEqual([true, true, true, false, false, true]);
+    for (const call of stopTitled("The best peer").data.calls.slice(-20)) expect(favouriteOf(call)).toBe(call.arm);
   });
 
   it("counts the calls of a near miss", () => {
@@ -153,28 +180,37 @@ describe("the parrot", () => {
   it("writes the guide's sentence, and then loses the tortoise's love", () => {
     const sentences = followed<Writing>(parrots).flatMap(({ data }) => (data.isComplete ? data.words.join(" ") : []));
     expect(sentences).toEqual([
+      "nobody may dance on the pier .",
       "nobody may dance on the fire until it is golden .",
       "the tortoise is well and sends its love .",
       "the tortoise is well and talked about politics .",
+      "the tortoise is well and a bucket of milk .",
     ]);
   });
 
-  it("does not credit the parrot with the words that the reader chose", () => {
-    expect(followed<Writing>(parrots).find(({ data }) => data.isComplete)!.words).toContain("the remaining words");
+  it("calls a rule invented only if no page has it, whichever word the reader begins with", () => {
+    for (const first of frameOf<Writing>(parrots, "lesson", "").data.choices.keys()) {
+      const { data, words } = frameOf<Writing>(parrots, "lesson", `${wordMove(first)}..`);
+      const isReal = pages.some((page) => page.includes(data.words.join(" ")));
+      expect(words).toMatch(isReal ? /^You were lucky/ : /^You have invented/);
+    }
   });
 
-  it("loses the tortoise's love only because of the filter", () => {
+  it("has no page about a tortoise once the letters are gone", () => {
+    const { scraps } = followed<Writing>(parrots).at(-1)!.data;
+    expect(scraps.filter(({ page }) => !page).flatMap(({ words }) => words)).toEqual(["tortoise", "well"]);
+  });
+
+  it("stays finished while the reader takes shelves away", () => {
     const { moves } = followed(parrots).at(-1)!;
-    const isLoving = (made: string) => frameOf<Writing>(parrots, "lesson", made).data.words.includes("love");
-    expect([moves, moves.replace(filterMove, startMove(3))].map(isLoving)).toEqual([false, true]);
-  });
-
-  it("does not blame the filter for a shelf that the reader has taken away", () => {
-    expect(frameOf(parrots, "lesson", "7yxz").next?.label).toBe("Put a shelf back");
+    expect(frameOf(parrots, "lesson", moves + shelfMove(0)).card).toMatchObject({
+      status: "won",
+      title: "The harbour notices are gone",
+    });
   });
 
   it("shows the counts that a search of its remaining pages finds", () => {
-    for (const { data } of followed<Writing>(parrots)) {
+    for (const { data } of followed<Writing>(parrots).slice(0, -1)) {
       const text = pages.filter((page) => !(data.isFiltered && page.includes(" love "))).join("\n");
       for (const { word, count } of data.choices)
         expect(text.split(` ${data.context.join(" ")} ${word} `)).toHaveLength(count + 1);

@@ -63,7 +63,7 @@ test("a chart's lesson is written into the text too, and Undo takes a passage ba
   await wear(page, "Dark Modern");
   await page.locator("#first-paint").waitFor({ state: "detached" });
   for (const name of ["Call Paris", "Call Seoul"]) await articleIn(page).getByRole("button", { name }).click();
-  await articleIn(page).getByRole("button", { name: "Call Canada" }).waitFor();
+  await articleIn(page).getByRole("button", { name: "Stay with Seoul" }).waitFor();
   await takePicture(page, "lesson-chart");
   const leads = () => articleIn(page).locator(".prompt-lead").allTextContents();
   expect((await leads()).map((lead) => lead.split(" ")[0])).toEqual(["You", "Paris", "Seoul"]);

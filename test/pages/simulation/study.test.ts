@@ -376,7 +376,7 @@ test("a lesson withholds each result until it has played, keeps the focus, and i
   await eventually(() => title.textContent()).toBe("Calling Sydney…");
   await page.getByRole("button", { name: "Skip" }).press("Enter");
   await eventually(() => title.textContent()).toBe("Sydney answers in 114 ms");
-  expect(await page.locator(":focus").textContent()).toBe("Call Paris");
+  expect(await page.locator(":focus").textContent()).toBe("Call Seoul");
 
   await eventually(() => kept()?.moves).toHaveLength(1);
   const restored = await openStudy({ saved: kept() });

@@ -32,6 +32,8 @@ const actions = new Map<string, Action>([
   [replayMove, { kind: "replay" }],
 ]);
 
+export const isMove = (move: string): boolean => actions.has(move);
+
 interface Steering {
   readonly plans: readonly CallPlan[];
   readonly slow: readonly number[];

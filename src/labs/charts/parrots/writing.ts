@@ -13,6 +13,9 @@ const parrot = { words: 16_000, order: 3 };
 export const blockedWord = "love";
 export const starts = ["nobody may", "put the cake", "the nurse said", "the tortoise is well and"] as const;
 
+/** With this seed, the lesson writes the sentence that opens the guide. */
+export const storySeed = 30;
+
 /** The reader chooses among this many of the commonest words. */
 export const CHOICES_MAX = 18;
 
@@ -25,6 +28,7 @@ export const finishMove = "z";
 /** Lets the parrot finish the last of `starts`. */
 export const tortoiseMove = "y";
 export const filterMove = "x";
+export const isMove = (move: string): boolean => /[a-rx-z0-7]/.test(move);
 
 export interface Choice {
   readonly word: string;
@@ -152,3 +156,12 @@ export function writeSentence(moves: string, seed: number): Writing {
     })),
   };
 }
+
+/** Returns `moves`, followed by those that choose these words. */
+export const wordMoves = (moves: string, words: string): string =>
+  words
+    .split(" ")
+    .reduce(
+      (made, word) => made + wordMove(writeSentence(made, storySeed).choices.findIndex((one) => one.word === word)),
+      moves,
+    );

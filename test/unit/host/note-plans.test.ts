@@ -19,7 +19,7 @@ import {
   writtenCopy,
 } from "../../../src/host/notes/plans/plan-move";
 import { divideNotes, withoutPrivateContext } from "../../../src/host/notes/plans/sharing";
-import { type Note, summaryStep } from "../../../src/reading/model/note";
+import { type Note, type Quote, summaryStep } from "../../../src/reading/model/note";
 import { notesOfBothSides } from "../../../src/reading/notes/git-conflict";
 import { addNotes } from "../../../src/reading/notes/notes";
 import { fake } from "../../stand-in/fake";
@@ -174,6 +174,22 @@ it("a note that is held back is not shared, and takes a tag with it to the perso
   expect(() => share(note)).toThrow("stays personal");
   const { copy } = decideMove({ from: fileOf("shared"), to: personal, note, names: {}, isPrivateInCopy: false });
   expect(copy.body).toBe("Plain\n\n#private");
+});
+
+describe("on a computer without the members-only folder, where moved text is simply gone", () => {
+  const moved = "The vendor has offered us a discount";
+  const { quote } = targets["public words"];
+  const noteOn = (words: Partial<Quote>): Note =>
+    noteOf("Plain", { target: { ...targets["public words"], quote: { ...quote!, ...words } } });
+
+  it("a note on that text is not shared", () => {
+    expect(() => share(noteOn({ exact: moved }))).toThrow("no longer has the text");
+  });
+
+  it("a note beside that text is shared without its context", () => {
+    const { copy } = share(noteOn({ suffix: ` ${moved}` }));
+    expect(copy.target.quote).toMatchObject({ exact: quote!.exact, suffix: "" });
+  });
 });
 
 it("a change in a personal file needs no picture to be copied", () => {

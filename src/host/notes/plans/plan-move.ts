@@ -8,11 +8,13 @@ import { isVersionOf } from "../../../reading/notes/note-copies";
 import { isOnPrivatePassage, parseFiles, reasonNotToWrite } from "../../../reading/notes/notes";
 import { splitSummary } from "../../../reading/notes/summary";
 import { isMarkedPrivate, privacyOf, withCoverAsTag } from "../../../reading/publishing/privacy";
+import { isOnGoneText, withoutWithheldContext, withheldIn } from "../../../reading/publishing/withheld-passages";
+import { goneTestOf } from "../../library/known-text";
 import type { NoteFiles } from "../../library/note-locations";
 import { replacedPapersOf } from "./file-details";
 import { picturesIn, withPictureLinks } from "./picture-links";
 import { NoteNotSavedError, noteRemovedMessage, type Place, type Plan, type Snapshot, type Step } from "./plan";
-import { mustStayPersonal, planPictureWithdrawal, withPublicContext } from "./sharing";
+import { mustStayPersonal, planPictureWithdrawal } from "./sharing";
 
 /** What the destination's session calls a note's reading and step. */
 export type NoteNames = Pick<Note, "citation" | "answers">;
@@ -54,10 +56,15 @@ export function decideMove({ from, to, note, names, isPrivateInCopy }: MoveReque
     ? splitSummary(parseFiles(from.texts, from.entry.session))
     : { first: note.body, rest: "" };
   const { session } = to.entry;
-  const copy = withPublicContext(relinked({ ...renamed, body: first }, from, to), session);
+  // Text that has been moved to the members-only folder is simply gone on a computer without that folder.
+  const isGone = goneTestOf(from.entry);
+  const whole = relinked({ ...renamed, body: first }, from, to);
+  const copy = withoutWithheldContext(whole, { isWithheld: withheldIn(session), isGone });
   // Only the context that the copy has lost may show that its words are on private text.
   if (isPrivateInCopy || privacyOf(note) || isOnPrivatePassage(renamed, session) || mustStayPersonal(copy, session))
     throw new NoteNotSavedError("This note stays personal, because it is private, is held back or is on private text.");
+  if (isOnGoneText(note, { isGone }))
+    throw new NoteNotSavedError("This note stays personal, because the session no longer has the text that it quotes.");
   return { from, to, note, copy, rest };
 }
 

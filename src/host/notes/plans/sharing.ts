@@ -12,7 +12,7 @@ export const mustStayPersonal = (note: AddedNote, session: Session): boolean =>
   hasPrivateTag(JSON.stringify([note.target, note.citation])) ||
   isOnPrivatePassage(note, session);
 
-export const withPublicContext = <N extends NoteFields>(note: N, session: Session): N =>
+const withPublicContext = <N extends NoteFields>(note: N, session: Session): N =>
   withoutWithheldContext(note, { isWithheld: withheldIn(session) });
 
 /** A note on public words is shared without the private text beside them. One on private words keeps its context. */

@@ -23,7 +23,7 @@ const rows = await benchWindows(clock, async (inWindow): Promise<readonly Row[]>
   const drawnAgain: number[] = [];
   for (let run = 0; run < RUNS; run++) {
     await inWindow(async (page) => {
-      await runCommand(page, "IDSRG: Open Session…", "Archeology");
+      await runCommand(page, "IDSRG Reader: Open Session…", "Archeology");
       await readerFrame(page);
       commanded.push(await activationOf(page, EXTENSION_ID));
     });

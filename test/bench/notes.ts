@@ -180,7 +180,7 @@ async function inEditor(runs: number): Promise<void> {
     for (let run = 0; run < runs; run++) {
       await workbench.page.waitForTimeout(700); // lets the previous run or the editor's start-up finish
       await runCommand(workbench.page, "View: Close All Editors");
-      await runCommand(workbench.page, "IDSRG: Open Session…", "Archeology");
+      await runCommand(workbench.page, "IDSRG Reader: Open Session…", "Archeology");
       const frame = await readerFrame(workbench.page);
       const paint = await frame.waitForFunction(() => {
         const [first] = performance.getEntriesByName("first-contentful-paint");

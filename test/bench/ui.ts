@@ -72,7 +72,7 @@ const besidePreview = (
 });
 
 async function session(page: Page): Promise<number> {
-  await runCommand(page, "IDSRG: Open Session…", "Archeology");
+  await runCommand(page, "IDSRG Reader: Open Session…", "Archeology");
   return timeTo(page, "drawn");
 }
 

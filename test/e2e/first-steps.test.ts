@@ -111,7 +111,7 @@ async function choosePaper(reader: Frame, name: string, pdf: Uint8Array): Promis
 
 test("Raft's guide, paper, simulation and questions are read in one tab, and can be resumed", async () => {
   const { page, shot, home } = session();
-  await runCommand(page, "IDSRG: Open Session…");
+  await runCommand(page, "IDSRG Reader: Open Session…");
   await pick(page, "Raft");
   const reader = await webviewFrame(page, ".guide-stage svg");
   const press = (label: string): Promise<void> => reader.locator(".path-forward", { hasText: label }).press("Enter");

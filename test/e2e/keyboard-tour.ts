@@ -180,7 +180,7 @@ export async function annotateByKeys(page: Page, reader: Frame, file: string): P
 export async function startNoteByPalette(page: Page, reader: Frame): Promise<void> {
   await openPart(reader, "Discussion");
   await addNoteButton(reader).focus();
-  await runCommand(page, "IDSRG: New Note");
+  await runCommand(page, "IDSRG Reader: New Note");
   await keyboardIn(reader);
   await keysTo(page, noteField(reader), "Tab", 1);
   await page.keyboard.press("Escape");

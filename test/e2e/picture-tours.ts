@@ -87,7 +87,7 @@ async function* article({ page }: Setup): Stops {
   await setTheme(page, "Light Modern");
   await page.emulateMedia({ reducedMotion: "no-preference" });
   await page.clock.install();
-  await runCommand(page, "IDSRG: Open Session…");
+  await runCommand(page, "IDSRG Reader: Open Session…");
   await pick(page, "Archeology");
   const reader = await webviewFrame(page, ".path-track");
   await openGuidePart(reader);

@@ -20,8 +20,12 @@ interface Contributions {
 const { commands, menus }: Contributions = JSON.parse(readFileSync(join(root, "package.json"), "utf8")).contributes;
 const titles: Readonly<Record<string, string>> = strings;
 const ours = commands
-  .filter(({ category }) => category === "%category%")
-  .map(({ command, title }) => ({ command, title: titles[title.replaceAll("%", "")]! }));
+  .filter(({ category }) => category !== "%category.simulation%")
+  .map(({ command, title, category }) => ({
+    command,
+    title: titles[title.replaceAll("%", "")]!,
+    category: titles[category.replaceAll("%", "")]!,
+  }));
 
 type Context = Readonly<Record<string, string | boolean>>;
 
@@ -107,7 +111,23 @@ it("lists only the commands that need nothing to act on, while nothing is open",
   );
 });
 
+// The palette sorts its rows with localeCompare, which puts a space before a colon.
+it("starts with the five commands that a newcomer needs", () => {
+  const rows = ours.map(({ category, title }) => `${category}: ${title}`).toSorted((a, b) => a.localeCompare(b));
+  expect(rows.slice(0, 5).map((row) => row.split(": ")[1])).toEqual([
+    "Continue Reading",
+    "New Note",
+    "Open Session…",
+    "Run Simulation…",
+    "Start Here",
+  ]);
+});
+
 it.each([
+  ["an assistant's", "Annotate with Your Assistant", paper],
+  ["a member's", "Ask the Group…", { ...guide, ...group }],
+  ["a guide writer's", "Check Guide Against Paper", paper],
+  ["a programmer's", "Open Simulation Source…", { ...guide, "idsrg.simulationBeside": true }],
   ["a paper's", "Copy Citation", paper],
   ["a run's", "Check Properties…", { ...guide, "idsrg.simulationBeside": true }],
   ["an organiser's", "Update Website", group],
@@ -132,7 +152,7 @@ it("has no command whose title matches a simulation's name", () => {
     .map(({ title }) => (titles[title.replaceAll("%", "")] ?? title).replaceAll(/^\d\. | \(.*/g, "").toLowerCase());
   expect(names).toContain("raft");
   const matching = (title: string): readonly string[] =>
-    names.filter((name) => title.includes(name) || matchesInitials(name, `idsrg ${title}`.split(/\W+/)));
+    names.filter((name) => title.includes(name) || matchesInitials(name, `idsrg reader ${title}`.split(/\W+/)));
   expect(matching("go forward in session")).toEqual(["gfs"]);
   expect(ours.flatMap(({ title }) => matching(title.toLowerCase()).map((name) => [name, title]))).toEqual([]);
 });

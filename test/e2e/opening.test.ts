@@ -143,6 +143,7 @@ test.each(sample)("$name opens at the same screen from everywhere", async ({ com
     await expectAtPassage(await inFront(page, number), lab, name);
     return screen();
   };
+  await openSidebar(page);
   await clearWorkbench(page);
   const first = await launch();
   expect(first).not.toEqual([]);
@@ -153,7 +154,9 @@ test.each(sample)("$name opens at the same screen from everywhere", async ({ com
   });
   await step("from another session", async () => {
     await sessionRow(page, 6).click();
-    await inFront(page, 6);
+    const other = await inFront(page, 6);
+    // The editor hands a new tab the focus a little later, and might otherwise do so after the command has run.
+    await other.waitForFunction(() => document.hasFocus() && !document.querySelector("#first-paint"));
     expect(await launch()).toEqual(first);
   });
   await step("after a reload", async () => {

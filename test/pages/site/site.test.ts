@@ -170,9 +170,7 @@ test("a member prepares for the next meeting, and attends it", async () => {
 
   await step("the group's own simulation runs, and Back returns to the text", async () => {
     await page.getByRole("link", { name: "run our commit protocol" }).click();
-    const lab = simulationBeside(page);
-    // The first press leaves the poster.
-    for (const _ of [1, 2]) await lab.locator(".player").press("ArrowRight");
+    await simulationBeside(page).locator(".turn-suggestion.primary").click();
     await page.waitForURL(/#\/run\?lab=ours.*step=[1-9]/);
     await takePicture(page, "site-own-simulation");
     await page.goBack();

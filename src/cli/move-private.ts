@@ -24,7 +24,7 @@ export async function moveCommand(
       console.log([`Moved from ${path}:`, ...lines.map((line) => `  ${line}`), ""].join("\n"));
     console.log(
       moved.length === 0
-        ? `${folder} has nothing to move.`
+        ? `${folder} has nothing that can be moved automatically. If publishing still stops, edit the lines that it names.`
         : `The text is now in ${folder}/members-only. Git ignores that folder, so back it up, and give co-organisers a copy.\n` +
             `Publish again without --move-private, or put the text back with “idsrg site ${folder} --undo-move”.`,
     );

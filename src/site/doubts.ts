@@ -52,7 +52,7 @@ export class DoubtError extends Error {
   constructor(doubts: readonly Doubt[]) {
     const advice = [
       "Nothing was written, because a file is published whole or not at all.",
-      "Delete the private text, or cut and paste it into a file of the same name in the season's members-only folder. In the editor, “Publish Website…” does that in one click.",
+      "Delete the private text, or cut and paste it into a file of the same name in a folder called members-only, beside season.md. In VS Code, “Publish Website…” does that in one click.",
       ...(doubts.some(({ isMovable }) => isMovable) ? [moveAdvice] : []),
       ...(doubts.every(({ ignoresPublicMark }) => ignoresPublicMark) ? [] : [answerAdvice]),
     ];

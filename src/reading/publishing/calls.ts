@@ -31,7 +31,7 @@ const callDetail = anyOf(
   String.raw`\b(?:pin|access code)\W+\d[\d -]{4,}\W?#|\baccess code\W+\d{3}`,
 );
 
-const secretLabel = String.raw`\b(?:password|passphrase|passwort|pwd|pin|(?:access|door|entry|gate|alarm|building) ?code)`;
+const secretLabel = String.raw`\b(?:password|passphrase|passwort|pwd?|pin|(?:access|door|entry|gate|alarm|building) ?code)`;
 
 /** A value ends its clause, unless its label starts the line. A type or a flag in source code is no value. */
 const suspectedDetail = anyOf(

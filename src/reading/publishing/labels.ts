@@ -9,7 +9,7 @@ const titlePattern =
 
 const titleOf = (line: string): string => titlePattern.exec(line)?.slice(1).join("").trim() ?? "";
 
-const restricted = String.raw`private|confidential|(?:internal|members|organi[sz]ers|staff)[ -]only`;
+const restricted = String.raw`private|confidential|(?:internal|members|organi[sz]ers|facilitators|staff)[ -]only`;
 
 /** “Private” also starts the subjects of papers, such as private keys and confidential computing. */
 const privateTitle = new RegExp(
@@ -27,6 +27,11 @@ const otherMarks = [
   /(?<=^|\s)\\?#(?:[\w-]+\/)*(?:confidential|secret|sensitive|personal|internal|draft|hidden|unpublished|nda|priv|(?:no|do-?not|dont)[_-]?(?:publish|share))(?![\w-])/i,
   /\b(?:PRIVATE|CONFIDENTIAL|INTERNAL (?:USE|ONLY))\b(?! KEY)|^\W*INTERNAL\W*(?:$|[:–—-] )/,
   /(?:^|[.:;(–—-])\W*(?:please )?(?:do not|don['’]t) (?:share|distribute|forward|circulate)(?: this(?: \w+)?)?(?:\W|<\/\w+>)*$/i,
+  // An aside that names its readers, or asks to be taken out.
+  /(?:^|[.:;,([–—-])\W*(?:please )?(?:(?:do not|don['’]t) share (?:this )?(?:with|outside)|keep this (?:within|between)|notes? to (?:my)?self)\b/i,
+  /\b(?:off[ -]the[ -]record(?! messag)|eyes only|(?:remove|delete)(?: this)? before (?:post|publish|shar)ing)\b/i,
+  // A bracket that opens with a label, and a table's or a spreadsheet's column.
+  /\[(?:private|confidential|internal):|(?:^|[,;\t|])\s*"?(?:private|confidential|internal)[ _-](?:notes?|comments?|remarks)"?\s*(?:[,;\t|]|$)/i,
   // Comments from Word, CriticMarkup and Google Docs.
   /\]\{\.comment-start\b|\{>>|^\\?\[[a-z]{1,2}\\?\]\p{Lu}/u,
   new RegExp(
@@ -35,8 +40,8 @@ const otherMarks = [
   ),
   /\[\[(?:private\/|secret\]\])|\[!secret\]|(?<!\w)@private\b|class="private"|#\+begin_comment|🔒|＃private|\bprivate#(?!\w)|\S\s+#\s+private\W*$/iu,
   /^\W*(?:status|visibility|access|privacy|tags?)\W(?:.*,)?\W*(?:private|confidential|draft)\W*(?:,|$)|^\W*draft\W+(?:true|yes)\b|\b(?:publish|share)::\s*(?:false|no)\b/i,
-  // With a subject, this describes a paper's authors.
-  /(?<!\b(?:they|authors|we) )\b(?:do not|don['’]t) publish\b|\bnot for (?:publication|distribution|circulation|sharing|the (?:web)?site)\b/i,
+  // With a subject, this describes a paper's authors, and with an indefinite object a protocol.
+  /(?<!\b(?:they|authors|we) )\b(?:do not|don['’]t) publish\b(?! an? )|\bnot for (?:publication|distribution|circulation|sharing|the (?:web)?site)\b/i,
   // Word processors escape a comment's marks, or turn its hyphens into a dash.
   /\\<\\?!\\?-\\?-|<\\!--|\\%\\%|<!\s?[–—]/,
   /<\w[^<>]*(?:display:\s*none|\shidden[\s>])/i,

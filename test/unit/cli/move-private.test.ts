@@ -30,7 +30,7 @@ it("lists what it moves, after which the rest is published and nothing is left t
   expect(await run("--move-private")).toEqual({ code: 0, text: expect.stringMatching(/SECRET aside[^]*SECRET item/) });
   expect(source()).toMatch(/PLAIN1\. ?\r\n\r\n- PLAIN2\r\n$/);
   expect((await publish()).words).toEqual(["PLAIN1", "PLAIN2"]);
-  expect((await run("--move-private")).text).toContain("has nothing to move");
+  expect((await run("--move-private")).text).toContain("has nothing that can be moved");
 });
 
 it("undoes a move byte for byte, and only once", async () => {

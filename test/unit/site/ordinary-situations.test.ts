@@ -30,6 +30,15 @@ it.each([
   ["a banner", "INTERNAL - NOT FOR DISTRIBUTION\n\nSECRET"],
   ["a request", "SECRET's scores. Please do not share."],
   ["an aside for the organisers", "Note to organisers (not for the website): SECRET has not paid."],
+  ["notes for the chair", "**Facilitator notes (don't share with the group)**\n\n- Let SECRET answer last"],
+  ["a column of private notes", "| Week | private_notes |\n|---|---|\n| 1 | SECRET is on leave |"],
+  ["a label in brackets", "Chubby is a lock service. [INTERNAL: ours becomes SECRET in Q3] It uses Paxos."],
+  ["a note to self", "Note to self: SECRET still owes me."],
+  ["a reminder", "SECRET still owes me (remove before posting)."],
+  ["remarks off the record", "### Off the record\n\nSECRET refused to fix the bug."],
+  ["a recording's password", "The recording is at https://video.example.edu/4412 (pw: SECRET)."],
+  ["a request to keep a secret", "SECRET is leaving, please keep this within the group."],
+  ["a fold for the hosts", "<details><summary>For hosts’ eyes only</summary>\n\nSECRET\n\n</details>"],
 ])("stops at %s", async (_, text) =>
   expect((await website(inSection(text)).doubts()).map(({ line }) => line)).toEqual([13]),
 );
@@ -43,6 +52,9 @@ it.each([
   ["a glossary", "PLAIN3\n\nPassword: a secret that the user memorises"],
   ["a label in a network", "PLAIN3\n\nPrivate subnet"],
   ["a design", "PLAIN3 The nodes do not share memory."],
+  ["a protocol's rule", "PLAIN3\n\n- Do not publish a result until it is committed."],
+  ["a design's state", "PLAIN3 Each node has state that it does not share with others."],
+  ["a protocol's name", "PLAIN3 We read about Off-the-Record Messaging."],
   ["large numbers", "PLAIN3 It serves 1 200 000 000 reads, as of 2013-06-26, on 10.5% of the nodes."],
   ["a talk about a video service", "PLAIN3 How Google Meet and Zoom route video: https://example.org/talk"],
 ])("publishes %s", async (_, text) =>

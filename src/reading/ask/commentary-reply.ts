@@ -1,18 +1,25 @@
 // Reads a model's commentary, which is untrusted and may be unfinished, and writes it as a remarks file's Markdown.
 // Every word of the model's is escaped, so the only links in that Markdown are the cues and the evidence made here.
-import { collapseWhitespace, ellipsise } from "../../base/text";
+import { ellipsise } from "../../base/text";
 import type { TextSpan } from "../anchors/searchable-text";
-import { inertLine } from "../model/asked-question";
+import { inertCode, inertLine, inertStart, withoutMarks } from "../model/inert-text";
 import type { PageLabels } from "../papers/page-labels";
 import type { PassageFinder } from "../papers/passages";
 import type { ReadStep } from "../path/path";
 import { locatePassage, occurrencesOf } from "../remarks/locate-remarks";
-import { commentaryReading, doubtLabel, evidenceScheme, type WrittenRemark } from "../remarks/remark";
+import { commentaryReading, doubtLabel, evidenceScheme, type Fragment, type WrittenRemark } from "../remarks/remark";
 import { stepFinder } from "../remarks/remark-steps";
+import { claimsIn } from "./claims";
+import { briefNames, briefPattern, labelled, outdented, remarkFields } from "./commentary-parts";
 import { findEvidence } from "./evidence";
+import { findQuotation, quotedParts } from "./find-quotation";
 import { type AnswerPicture, pictureOf } from "./pictures";
-import { beyondLabel, claimsIn, type Inline, readReply, type ReplyBlock } from "./reply";
-import { inlineMarkdown, notFound } from "./saved-reply";
+import { beyondLabel, readReply, silenceLabel } from "./reply";
+import { byItem, type ReplyBlock } from "./reply-blocks";
+import { type Inline, plain, tidied, wordsOf } from "./reply-inlines";
+import { inlinesMarkdown, notFound } from "./saved-reply";
+
+export { readCommentaryReply } from "./commentary-parts";
 
 export interface CommentarySetting {
   readonly passages: PassageFinder;
@@ -22,56 +29,21 @@ export interface CommentarySetting {
   readonly steps: readonly Pick<ReadStep, "number" | "title">[];
 }
 
-/** The parts of a reply that are complete, as the model wrote them. */
-interface CommentaryReply {
-  /** Undefined until something follows it. */
-  readonly brief: string | undefined;
-  readonly remarks: readonly string[];
-  /** Whether the model has said that it is done. Providers cut a long reply off without an error. */
-  readonly hasEnded: boolean;
-}
+const briefLabels = [
+  [briefNames.idea, "The idea"],
+  [briefNames.assumes, "It assumes"],
+  [briefNames.costs, "It costs"],
+  [briefNames.doubt, doubtLabel],
+] as const;
 
-/** Matches a label at the start of a line, with whatever number, emphasis or heading marks a model gives it. */
-const labelled = (names: string, flags = "i"): RegExp =>
-  new RegExp(String.raw`^[ \t>#*_\d.)-]{0,12}(${names})(?: \d+)?[*_]{0,2}:[*_ \t]{0,4}`, flags);
-
-const briefLabels = { idea: "The idea", assumes: "It assumes", costs: "It costs", doubt: doubtLabel } as const;
-const briefPattern = labelled(Object.keys(briefLabels).join("|"), "gim");
-const remarkPattern = labelled("remark", "gim");
-const passagePattern = labelled("passage");
-const endPattern = /^[ \t#*_]{0,8}End of commentary\b/im;
-const endsWithSentence = /(?:[.?!][”")]?|\}\}|Picture: \S+)\s*(?:```\s*)?$/;
-
-/** Splits a text before each label. The first part is whatever precedes them. */
-function splitAt(pattern: RegExp, text: string): readonly string[] {
-  const starts = [...text.matchAll(pattern)].map(({ index }) => index);
-  return [0, ...starts].map((start, at) => text.slice(start, starts[at]));
-}
-
-/** `isFinished` is false while the reply is arriving, and also once it has been stopped or has failed. */
-export function readCommentaryReply(text: string, isFinished: boolean): CommentaryReply {
-  const end = text.search(endPattern);
-  const parts = splitAt(remarkPattern, end < 0 ? text : text.slice(0, end));
-  const isWhole = end >= 0 || (isFinished && endsWithSentence.test(text.slice(-200)));
-  const [lead, ...remarks] = isWhole ? parts : parts.slice(0, -1);
-  return {
-    brief: lead !== undefined && lead.search(briefPattern) >= 0 ? lead : undefined,
-    remarks,
-    hasEnded: end >= 0,
-  };
-}
-
-/** A label that starts with "!" would make a callout, such as "[!private]". */
-const link = (label: string, destination: string): string => `[${label.replace(/^!/, "\\!")}](${destination})`;
+/** A label that starts with "!" would make a callout, such as "[!private]", and one with "^" a footnote. */
+const link = (label: string, destination: string): string => `[${label.replace(/^[!^]/, "\\$&")}](${destination})`;
 
 /** Makes each claim whose evidence is in the paper a link, whose title has the paper's own words. */
 function claimsMarkdown(inlines: readonly Inline[], { passages, labels }: CommentarySetting, near: number): string {
   const parts = claimsIn(inlines).map(({ inlines: words, evidence }) => {
     // An exclamation mark before a link would make it an image.
-    const claim = words
-      .map((inline) => inlineMarkdown(inline, undefined))
-      .join("")
-      .replace(/!$/, "\\!");
+    const claim = inlinesMarkdown(words).replace(/!$/, "\\!");
     const found = evidence.flatMap((quoted) => findEvidence(quoted, passages, near) ?? []);
     const links = found.map(({ page, words: printed }, at) => {
       const target = evidenceScheme + labels.labelOf(page).replaceAll(/[^\w.:-]/g, "");
@@ -79,34 +51,107 @@ function claimsMarkdown(inlines: readonly Inline[], { passages, labels }: Commen
     });
     return (links.join("") || claim) + (found.length < evidence.length ? notFound : "");
   });
-  return parts.join("").trim();
+  return inertStart(parts.join("").trim());
 }
+
+const lineBreak = "\\\n";
+
+/** A remark has only paragraphs and steps, so any other block becomes the lines of a paragraph. */
+function blockMarkdown({ kind, inlines, rows }: ReplyBlock, setting: CommentarySetting, near: number): string {
+  const lines =
+    kind === "listing"
+      ? wordsOf(inlines)
+          .split(/\n+/)
+          .map((line) => `\`${inertCode(line)}\``)
+      : (
+          rows?.map((row) => tidied(row.flatMap((cell, at) => (at === 0 ? cell : [plain(" · "), ...cell])))) ?? [
+            inlines,
+          ]
+        ).map((line) => claimsMarkdown(line, setting, near));
+  return lines.filter((line) => line !== "").join(lineBreak);
+}
+
+/** Joins blocks into one paragraph, in which the items that lie deeper than `depth` keep their markers. */
+const joinedMarkdown = (
+  blocks: readonly ReplyBlock[],
+  depth: number,
+  setting: CommentarySetting,
+  near: number,
+): string =>
+  blocks
+    .map((block, at) => {
+      const item = block.items.slice(depth).at(-1);
+      const opens = item && !blocks[at - 1]?.items.includes(item);
+      return (
+        (opens ? (item.number === undefined ? "• " : `(${item.number}) `) : "") + blockMarkdown(block, setting, near)
+      );
+    })
+    .join(lineBreak);
 
 /** Returns the empty string if the brief has no text. */
 export function briefMarkdown(source: string, setting: CommentarySetting): string {
-  const parts = splitAt(briefPattern, source).slice(1);
-  const paragraphs = Object.entries(briefLabels).flatMap(([name, label]) => {
-    const part = parts.find((each) => labelled(name).test(each));
-    const [block] = readReply(part?.replace(labelled(name), "") ?? "", true).blocks;
-    return block ? `**${label}:** ${claimsMarkdown(block.inlines, setting, 0)}` : [];
+  const starts = [...source.matchAll(briefPattern)].map(({ index }) => index);
+  const parts = starts.map((start, at) => source.slice(start, starts[at + 1]));
+  const paragraphs = briefLabels.flatMap(([names, label]) => {
+    const pattern = labelled(names, "im");
+    const blocks = parts
+      .filter((part) => part.search(pattern) === 0)
+      .flatMap((part) => readReply(outdented(part.replace(pattern, "")), true).blocks);
+    return blocks.length > 0 ? `**${label}:** ${joinedMarkdown(blocks, 0, setting, 0)}` : [];
   });
-  return paragraphs.join("\n\n");
+  return withoutMarks(paragraphs.join("\n\n"));
 }
 
 const titleLengthMax = 120;
 /** A shorter part of a misquoted opening could be another passage. */
 const openingWordsMin = 5;
+const openingWordsMax = 16;
+const endingWordsMax = 6;
 
-/** Returns the longest run of the words that the paper has exactly once, because a model may miscopy one or two. */
+/** Returns the paper's words for the longest run that it has exactly once, because a model may miscopy one or two. */
 function uniqueOpening(quoted: string, passages: PassageFinder): string | undefined {
-  const words = quoted.split(" ").slice(0, 16);
+  const words = quoted.split(/\s+/).slice(0, openingWordsMax);
   const shortest = Math.min(words.length, Math.max(openingWordsMin, words.length - 4));
   for (let length = words.length; length >= shortest; length--)
     for (let from = 0; from + length <= words.length; from++) {
       const run = words.slice(from, from + length).join(" ");
-      if (occurrencesOf([{ words: run }], passages).length === 1) return run;
+      // An exact run counts even if the paper's numbers or signs were extracted badly.
+      const exact = occurrencesOf([{ words: run }], passages);
+      const [span, rival] = exact.length > 0 ? exact : findQuotation(run, passages);
+      if (span && !rival) return printedWords(span, passages) ?? run;
     }
   return undefined;
+}
+
+/** Returns undefined if the words would not be found again, as when a formula in them has been corrected. */
+function printedWords(span: TextSpan, passages: PassageFinder): string | undefined {
+  const words = passages.plainText(span);
+  return occurrencesOf([{ words }], passages).some(({ start }) => start === span.start) ? words : undefined;
+}
+
+/** Returns a passage's opening, and its ending if that is not part of the opening. */
+function fragmentsOf(passage: string, passages: PassageFinder): readonly Fragment[] {
+  const [quoted = "", ...later] = quotedParts(passage);
+  const ending = later.at(-1) ?? quoted.split(/\s+/).slice(openingWordsMax).slice(-endingWordsMax).join(" ");
+  const [span] = findQuotation(ending, passages);
+  return [uniqueOpening(quoted, passages) ?? "", (span && printedWords(span, passages)) ?? ending].map((words) => ({
+    words,
+  }));
+}
+
+/** Splits a line in which the answer runs on from the passage, after the last word that the paper has. */
+function splitRunOn(line: string, passages: PassageFinder): readonly [passage: string, answer: string] {
+  const [, head = "", tail = ""] = /^([^{]*?(?:…|\.{3})|)(.*)$/.exec(line) ?? [];
+  const words = tail.trim().split(" ");
+  const isAbsent = (_: string, at: number): boolean =>
+    findQuotation(words.slice(0, at + 1).join(" "), passages).length === 0;
+  const firstAbsent = words.findIndex(isAbsent);
+  // The answer's first word may happen to be the paper's next one.
+  const start = words.findLastIndex(
+    (word, at) => at > 0 && at <= firstAbsent && at > firstAbsent - 3 && /^\p{Lu}/u.test(word),
+  );
+  const cut = start > 0 ? start : firstAbsent;
+  return cut < 0 ? [line, ""] : [`${head} ${words.slice(0, cut).join(" ")}`, words.slice(cut).join(" ")];
 }
 
 /** A session's plan may have private words, and the file may be shared, so a title is kept only if the paper has it. */
@@ -121,28 +166,39 @@ interface PlacedRemark extends WrittenRemark {
   readonly span: TextSpan;
 }
 
-/** Returns undefined if the remark lacks a title or an answer, or if its passage is not in the paper exactly once. */
+const isStep = ({ items, isBeyond }: ReplyBlock): boolean => items.length > 0 && !isBeyond;
+
+/** Returns a remark's paragraphs, and then its steps as one list. It needs a paragraph, even if it is all steps. */
+function answerMarkdown(blocks: readonly ReplyBlock[], setting: CommentarySetting, near: number): readonly string[] {
+  const items = [...byItem(blocks.filter(isStep), 0).values()];
+  const steps = items.map((item) => joinedMarkdown(item, 1, setting, near));
+  const prose = blocks.filter((block) => !isStep(block) && !block.isBeyond);
+  const paragraphs = prose.length > 0 ? prose.map((block) => blockMarkdown(block, setting, near)) : steps.splice(0);
+  const beyond = joinedMarkdown(
+    blocks.filter(({ isBeyond }) => isBeyond),
+    0,
+    setting,
+    near,
+  );
+  const list = steps.map((step, at) => `${at + 1}. ${step}`).join("\n");
+  return [...paragraphs, beyond && `**${beyondLabel}** ${beyond}`, list].filter((text) => text !== "");
+}
+
+/** Returns undefined if the remark lacks an answer, or if its passage is not in the paper exactly once. */
 export function writeRemark(source: string, setting: CommentarySetting): PlacedRemark | undefined {
   const { passages, labels, figures } = setting;
-  const [first = "", ...lines] = source.split(/[\n\r]/);
-  const title = collapseWhitespace(first.replace(remarkPattern, "").replaceAll(/\{\{.*|[*`]/g, ""));
-  const quotation = lines.find((line) => passagePattern.test(line));
-  const [quoted = "", ...later] = (quotation ?? "")
-    .replace(passagePattern, "")
-    .replaceAll(/\[[\d,\s–-]+\]|[{}“”"]/g, "")
-    .split(/…|\.{3}/)
-    .map(collapseWhitespace)
-    .filter((words) => words !== "");
-  const opening = uniqueOpening(quoted, passages);
-  const fragments = [opening ?? "", ...later.slice(-1)].map((words) => ({ words }));
+  const fields = remarkFields(source);
+  const hasParagraph = readReply(fields.answer, true).blocks.some(
+    ({ items, isBeyond }) => items.length === 0 && !isBeyond,
+  );
+  const [quoted, runOn] = hasParagraph ? [fields.passage, ""] : splitRunOn(fields.passage, passages);
+  const title = readReply(fields.title, true)
+    .blocks.map(({ inlines }) => wordsOf(inlines))
+    .join(" ");
+  const fragments = fragmentsOf(quoted, passages);
   const located = locatePassage(fragments, passages);
-  const reply = readReply(lines.filter((line) => line !== quotation).join("\n"), true);
-  const ofKind = (wanted: ReplyBlock["kind"]): readonly string[] =>
-    reply.blocks
-      .filter(({ kind }) => kind === wanted)
-      .map(({ inlines }) => claimsMarkdown(inlines, setting, located?.span.start ?? 0));
-  const paragraphs = ofKind("paragraph");
-  if (!located || title === "" || paragraphs.length === 0) return undefined;
+  const reply = readReply(`${runOn}\n${fields.answer}`, true);
+  if (!located || reply.blocks.length === 0) return undefined;
   const { span } = located;
   const figure = pictureOf(reply, figures);
   const picture = figure && /^[\w.-]+$/.test(figure.id) ? `reading:${commentaryReading}#${figure.id}` : "lab:none";
@@ -151,11 +207,8 @@ export function writeRemark(source: string, setting: CommentarySetting): PlacedR
   const blocks = [
     `> ${link(inertLine(ellipsise(title, titleLengthMax)), picture)}`,
     `> ${passage.join(" … ")}${/^\w+$/.test(page) ? ` (p. ${page})` : ""}`,
-    ...paragraphs,
-    ...ofKind("beyond").map((text) => `**${beyondLabel}** ${text}`),
-    ofKind("step")
-      .map((text, at) => `${at + 1}. ${text}`)
-      .join("\n"),
+    ...(reply.isPaperSilent ? [`**${silenceLabel}**`] : []),
+    ...answerMarkdown(reply.blocks, setting, span.start),
   ];
-  return { heading: headingAt(located.firstLine, setting), markdown: blocks.join("\n\n").trimEnd(), span };
+  return { heading: headingAt(located.firstLine, setting), markdown: withoutMarks(blocks.join("\n\n")), span };
 }

@@ -69,12 +69,8 @@ export function isOwnPicture(picture: AnswerPicture, question: string, { blocks 
   return new RegExp(`${escapeRegExp(picture.name)}(?!\\.?\\d)`, "i").test([question, ...words].join(" "));
 }
 
-/**
- * Drops a picture that is not on the menu. Beside a rule it also drops the model's steps, because their names and
- * numbers would contradict the simulator's run, which has steps of its own.
- */
-export function withOfferedPicture(reply: Reply, menu: readonly AnswerPicture[]): Reply {
-  const picture = pictureOf(reply, menu);
-  const hasRun = picture?.kind === "rule" && reply.blocks[0]?.kind !== "step";
-  return { ...reply, picture: picture?.id, blocks: reply.blocks.filter(({ kind }) => !hasRun || kind !== "step") };
-}
+/** Drops a picture that is not on the menu. */
+export const withOfferedPicture = (reply: Reply, menu: readonly AnswerPicture[]): Reply => ({
+  ...reply,
+  picture: pictureOf(reply, menu)?.id,
+});

@@ -1,71 +1,82 @@
 // Converts between a reply and the Markdown in which its note stores it. The Markdown reads well in any editor, nothing
 // in it is live, and its evidence is looked up again whenever it is reopened.
-import { inertCode, inertLine, inertText, literalCode, literalText } from "../model/asked-question";
-import { beyondLabel, type Inline, pictureLabel, type Reply, type ReplyBlock, silenceLabel } from "./reply";
+import {
+  inertCode,
+  inertFormula,
+  inertLine,
+  inertListing,
+  inertStart,
+  inertText,
+  withoutMarks,
+} from "../model/inert-text";
+import { beyondLabel, pictureLabel, readLabelledReply, type Reply, silenceLabel } from "./reply";
+import type { ReplyBlock } from "./reply-blocks";
+import { type Inline, tidied } from "./reply-inlines";
 
 /** Returns the page's label and the paper's own words, or undefined if the paper lacks them. */
 type Cite = (words: string) => { readonly page: string; readonly words: string } | undefined;
 
 export const notFound = " (_not found in the paper_)";
 
-export function inlineMarkdown({ kind, text }: Inline, cite: Cite | undefined): string {
-  if (kind === "code") return `\`${inertCode(text)}\``;
-  if (kind !== "evidence") return kind === "term" ? `*${inertText(text)}*` : inertText(text);
-  if (!cite) return "";
-  const found = cite(text);
-  return found ? ` (p. ${inertLine(found.page)}: “${inertLine(found.words)}”)` : notFound;
+function inlineMarkdown({ kind, text }: Inline, next: Inline | undefined, cite: Cite | undefined): string {
+  switch (kind) {
+    case "text":
+      return inertText(text);
+    case "term":
+      return `*${inertText(text)}*`;
+    case "strong":
+      return `**${inertText(text)}**`;
+    case "code":
+      return `\`${inertCode(text)}\``;
+    case "formula":
+      // A dollar sign closes no formula before a digit or another dollar sign.
+      return `$${inertFormula(text)}$${next?.kind === "formula" || /^\d/.test(next?.text ?? "") ? " " : ""}`;
+    case "evidence": {
+      const found = cite?.(text);
+      return found ? ` (p. ${inertLine(found.page)}: “${inertLine(found.words)}”)` : notFound;
+    }
+  }
+}
+
+export const inlinesMarkdown = (inlines: readonly Inline[], cite?: Cite): string =>
+  inlines.map((inline, at) => inlineMarkdown(inline, inlines[at + 1], cite)).join("");
+
+function blockMarkdown({ kind, inlines, rows = [] }: ReplyBlock, cite: Cite | undefined): string {
+  const lineOf = (line: readonly Inline[]): string =>
+    inlinesMarkdown(cite ? line : tidied(line.filter((inline) => inline.kind !== "evidence")), cite);
+  const { text = "" } = inlines[0] ?? {};
+  switch (kind) {
+    case "paragraph":
+      return inertStart(lineOf(inlines));
+    case "listing":
+      return `\`\`\`\n${inertListing(text)}\n\`\`\``;
+    case "formula":
+      return `$$${inertFormula(text)}$$`;
+    case "table": {
+      const [header = [], ...body] = rows.map((row) => row.map((cell) => lineOf(cell).replaceAll("|", "\\|")));
+      return [header, header.map(() => "---"), ...body].map((cells) => `| ${cells.join(" | ")} |`).join("\n");
+    }
+  }
 }
 
 /** Without `cite` there is no paper to search, so the evidence is dropped. */
 export function replyMarkdown({ isPaperSilent, blocks, picture }: Reply, cite: Cite | undefined): string {
-  let step = 0;
-  const paragraphs = blocks.map(({ kind, inlines }) => {
-    step = kind === "step" ? step + 1 : 0;
-    const label = { beyond: `**${beyondLabel}** `, step: `${step}. `, paragraph: "" }[kind];
-    return label + inlines.map((inline) => inlineMarkdown(inline, cite)).join("");
+  const written = blocks.map((block, at) => {
+    const { kind, items, isBeyond } = block;
+    const previous = blocks[at - 1];
+    const markers = items.map(({ number }) => (number === undefined ? "- " : `${number}. `));
+    const opening = markers.map((marker, depth) =>
+      items[depth] === previous?.items[depth] ? " ".repeat(marker.length) : marker,
+    );
+    const margin = " ".repeat(markers.join("").length);
+    const markdown = opening.join("") + blockMarkdown(block, cite).replaceAll("\n", `\n${margin}`);
+    if (!isBeyond || previous?.isBeyond) return markdown;
+    return `**${beyondLabel}**${kind === "paragraph" && items.length === 0 ? " " : "\n\n"}${markdown}`;
   });
   const silence = isPaperSilent ? [`**${silenceLabel}**`] : [];
   const chosen = picture === undefined ? [] : [`**${pictureLabel}** ${inertText(picture)}`];
-  return [...silence, ...paragraphs, ...chosen].join("\n\n");
-}
-
-/** An escape comes first, so that the character after a backslash never opens anything. A page may be "8:12". */
-const savedInline =
-  /\\.| \(p\. (?:[^:]|:\S){1,40}: “(.*?)”\)|( \(_not found in the paper_\))|`([^`]+)`|\*((?:\\.|[^*\\])+)\*/gs;
-
-function savedInlines(markdown: string): readonly Inline[] {
-  const inlines: Inline[] = [];
-  let from = 0;
-  const addText = (to?: number): void =>
-    void inlines.push({ kind: "text", text: literalText(markdown.slice(from, to)) });
-  for (const { 0: whole, 1: words, 2: missing, 3: code, 4: term, index } of markdown.matchAll(savedInline)) {
-    if (whole.startsWith("\\")) continue;
-    addText(index);
-    if (code !== undefined) inlines.push({ kind: "code", text: literalCode(code) });
-    else
-      inlines.push({
-        kind: (words ?? missing) === undefined ? "term" : "evidence",
-        text: literalText(words ?? term ?? ""),
-      });
-    from = index + whole.length;
-  }
-  addText();
-  return inlines.filter(({ kind, text }) => kind !== "text" || text !== "");
+  return withoutMarks([...silence, ...written, ...chosen].join("\n\n"));
 }
 
 /** Evidence that was not found when the reply was saved comes back empty. */
-export function readSavedReply(markdown: string): Reply {
-  const lines = markdown.split("\n").filter((line) => line.trim() !== "");
-  const after = (label: string, line: string): string | undefined =>
-    line.startsWith(`**${label}**`) ? line.slice(label.length + 4).trim() : undefined;
-  const blocks = lines
-    .filter((line) => (after(silenceLabel, line) ?? after(pictureLabel, line)) === undefined)
-    .map((line): ReplyBlock => {
-      const beyond = after(beyondLabel, line);
-      const step = /^\d+\. (.*)/s.exec(line)?.[1];
-      const kind = beyond !== undefined ? "beyond" : step !== undefined ? "step" : "paragraph";
-      return { kind, inlines: savedInlines(beyond ?? step ?? line) };
-    });
-  const [picture] = lines.flatMap((line) => after(pictureLabel, line) ?? []).map(literalText);
-  return { isPaperSilent: lines.some((line) => after(silenceLabel, line) !== undefined), blocks, picture };
-}
+export const readSavedReply = (markdown: string): Reply => readLabelledReply(markdown, "saved");

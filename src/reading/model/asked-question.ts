@@ -8,7 +8,8 @@
 //   > The timestamp must have passed (p. 7: “the paper's own words”).
 //
 //   **Follow-up:** For how long?
-import { collapseWhitespace } from "../../base/text";
+
+export { inertLine, literalText } from "./inert-text";
 
 export interface SavedAnswer {
   /** The model's name, in Markdown. */
@@ -93,29 +94,3 @@ export function withAnswer(body: string, { model, basis, isUnfinished, text }: S
 /** `question` is one line. */
 export const withFollowUp = (body: string, question: string): string =>
   `${body.trimEnd()}\n\n**Follow-up:** ${question}`;
-
-/** A word joiner is invisible, and stops a run of characters from being read as syntax. */
-const joiner = "\u2060";
-
-/**
- * Returns Markdown in which nothing is a link, a picture, a tag, a formula or a private mark. Backslashes alone would
- * not do, because tags and private marks are recognised through them.
- */
-export const inertText = (text: string): string =>
-  inertCode(text)
-    .replaceAll(/[\\<>[\]*_`$&|~^]/g, "\\$&")
-    .replace(/^(\s*\d*)([-+#]|(?<=\d)[.)](?=\s|$))/, "$1\\$2");
-
-export const inertLine = (text: string): string => inertText(collapseWhitespace(text));
-
-/**
- * Like `inertText`, for the contents of a code span, in which backslashes would show. Obsidian's Dataview evaluates a
- * span that starts with "=" or "$=".
- */
-export const inertCode = (text: string): string =>
-  text.replaceAll(/[#%<[:@=§](?=\S)|(?<=www)\.|\((?=p\. )|”(?=\))|^\[|^(?=\s*\$?=)|ad-(?=private)/gi, `$&${joiner}`);
-
-/** Undoes `inertText`. */
-export const literalText = (markdown: string): string => literalCode(markdown).replaceAll(/\\([^\w\s]|_)/g, "$1");
-
-export const literalCode = (markdown: string): string => markdown.replaceAll(joiner, "");

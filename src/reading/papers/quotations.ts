@@ -35,7 +35,7 @@ export const lettersOf = (text: string): string =>
     .replaceAll(/[^\p{Ll}\p{Lo}\p{N}]/gu, "");
 
 const omissionPattern = /…|\. ?\. ?\.|\[[^\]]*\]/g;
-const negationPattern = /\b(?:not?|cannot|never|neither|nor|none|without)\b|\p{L}+n['’]t\b/iu;
+export const negationPattern = /\b(?:not?|cannot|never|neither|nor|none|without)\b|\p{L}+n['’]t\b/iu;
 
 interface Occurrence {
   readonly offset: number;

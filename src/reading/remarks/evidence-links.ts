@@ -1,6 +1,6 @@
 // Renders a claim's link to its evidence. The result leads nowhere by itself: the pane looks its words up in the PDF.
 import type { Token } from "markdown-it";
-import { literalCode } from "../model/asked-question";
+import { literalCode } from "../model/inert-text";
 import { hrefOf, titleOf } from "../scenes/find-scenes";
 import { evidenceScheme } from "./remark";
 

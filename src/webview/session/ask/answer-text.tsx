@@ -1,13 +1,14 @@
 // A reply's words. A claim whose evidence is in the PDF becomes a link to that sentence.
 import type { ComponentChildren, JSX } from "preact";
 import { useState } from "preact/hooks";
+import { type Claim, claimsIn } from "../../../reading/ask/claims";
 import type { Evidence } from "../../../reading/ask/evidence";
-import { beyondLabel, type Claim, claimsIn, type Inline, type Reply, silenceLabel } from "../../../reading/ask/reply";
+import { type Reply, silenceLabel } from "../../../reading/ask/reply";
 import { withoutPaper } from "../../../reading/ask/request";
-import { withCurlyQuotes } from "../../../reading/markdown/escape";
 import type { AnswerSource } from "./answer-source";
 import { EvidenceCard } from "./evidence-views";
 import type { EvidenceVisit } from "./evidence-visit";
+import { InlineView, ReplyBlocks } from "./reply-views";
 
 interface Props {
   /** Undefined while the paper is being read. */
@@ -30,14 +31,10 @@ export function AnswerText({ reply, basis, isWriting, isUnfinished, ...props }: 
       {isPaperSilent && (
         <p class="answer-label">{basis === undefined ? silenceLabel : "Not in the text that was sent."}</p>
       )}
-      {blocks.map(({ kind, inlines }, at) => (
-        <p class={kind === "step" ? "answer-step" : undefined}>
-          {kind === "beyond" && blocks[at - 1]?.kind !== kind && <b class="answer-label">{beyondLabel} </b>}
-          {claimsIn(inlines).map((claim) => (
-            <ClaimView {...props} claim={claim} />
-          ))}
-        </p>
-      ))}
+      <ReplyBlocks
+        blocks={blocks}
+        line={(inlines) => claimsIn(inlines).map((claim) => <ClaimView {...props} claim={claim} />)}
+      />
       {isWriting ? (
         <p class="answer-waiting">Writing</p>
       ) : (
@@ -63,12 +60,9 @@ function whatWasChecked({ blocks }: Reply, basis: string | undefined, source: An
     : `${scope}This answer cites no sentence of the paper, and is unchecked.`;
 }
 
-const InlineView = ({ kind, text }: Inline): JSX.Element =>
-  kind === "code" ? <code>{text}</code> : kind === "term" ? <em>{text}</em> : <>{withCurlyQuotes(text)}</>;
-
 function ClaimView({ claim: { inlines, evidence }, ...props }: Props & { readonly claim: Claim }): JSX.Element {
   const { source } = props;
-  const words = inlines.map(InlineView);
+  const words = inlines.map((inline) => <InlineView {...inline} />);
   const found = evidence.map((quoted) => source?.find(quoted));
   const [first, ...others] = found.filter((each) => each !== undefined);
   // Evidence that was already missing when the answer was saved is empty, and is reported even without the PDF.

@@ -1,9 +1,10 @@
 // A model's reply on its way to the screen and the notes file, and the request that asks for it.
 import * as fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
+import { claimsIn } from "../../../../src/reading/ask/claims";
 import { findEvidence } from "../../../../src/reading/ask/evidence";
 import { isOwnPicture, pictureMenu, pictureOf, withOfferedPicture } from "../../../../src/reading/ask/pictures";
-import { claimsIn, readReply, type Reply } from "../../../../src/reading/ask/reply";
+import { readReply, type Reply } from "../../../../src/reading/ask/reply";
 import { answerRequest, isRequest, type RequestParts } from "../../../../src/reading/ask/request";
 import { readSavedReply, replyMarkdown } from "../../../../src/reading/ask/saved-reply";
 import { tagsOf } from "../../../../src/reading/markdown/notes-tags";
@@ -22,7 +23,8 @@ import { journal, setPaper } from "../../../papers/set-paper";
 
 let passages: PassageFinder;
 beforeAll(async () => {
-  const text = "A renewal takes 1.6 ms when the ferry is on time. Nobody hurries. It is unsafe to swim there.";
+  const text =
+    "A renewal takes 1.6 ms when the ferry is on time. Nobody hurries. It is unsafe to swim there. Each neighbor waits for a randomized interval before it retries. A keeper does not lend the key twice.";
   const extra = { kind: "text", text } as const;
   passages = new PassageFinder(await textOf(Buffer.from(makePdf(setPaper([...island, extra], journal)))));
 });
@@ -51,10 +53,29 @@ describe("evidence", () => {
   });
 
   it.each([
+    "Each neighbour waits for a randomised interval",
+    "Each neighbor waits … randomized interval",
+    "“Each neighbor waits for a randomized interval” (p. 5)",
+    "Each neighbor waits for a interval",
+    "Each neighbour waits for randomised interval",
+  ])("has the paper's words for “%s”", (words) =>
+    expect(findEvidence(words, passages, 0)).toMatchObject({
+      words: "Each neighbor waits for a randomized interval",
+      sentence: "Each neighbor waits for a randomized interval before it retries.",
+    }),
+  );
+
+  it.each([
     "renewal takes 16 ms",
     "renewal never takes 1.6 ms",
     "takes renewal 1.6 ms",
     "safe to swim",
+    "A keeper does lend the key twice",
+    "A keeper … lend the key twice",
+    "It is … safe to swim there",
+    "A renewal takes ms when the ferry",
+    "renewal takes 1.7 ms … on time",
+    "waits for interval before retries",
     "the ferry",
     "",
   ])("is not found for “%s”", (words) => expect(findEvidence(words, passages, 0)).toBeUndefined());
@@ -65,6 +86,10 @@ describe("evidence", () => {
     ["One holds {{a b c}}, and `two` does not {{d e f}} {{g h i}}.", ["One holds", "and two does not"]],
     ["It is safe, since a lease is short {{a b c}}.", ["a lease is short"]],
     ["No: it waits because a *lease* is short {{a b c}}.", ["a lease is short"]],
+    ["它很快。它很安全！租约很短{{a b c}}。", ["租约很短"]],
+    ["速いです。短いです。{{a b c}}安全です。", ["短いです。"]],
+    ["यह तेज़ है। यह छोटा है {{a b c}}।", ["यह छोटा है"]],
+    ["It is drawn from {{a range of values}}.", ["It is drawn from a range of values"]],
     ["It keeps leases, locks, and logs {{a b c}}.", ["It keeps leases, locks, and logs"]],
     ["It waits. It says “a lease is short” there.", ["It says a lease is short"]],
     ["It waits. It says “a *lease* is `short`” there.", ["It says a lease is short"]],
@@ -87,8 +112,12 @@ describe("a reply that is still arriving", () => {
     }
   });
 
-  it("loses only the quotation in which it is cut off", () => {
-    expect(wordsOf(readReply("A lease expires {{a lease that", true))).toEqual(["A lease expires"]);
+  it("holds an open quotation back only until it is finished", () => {
+    const cut = "A lease expires {{a lease that";
+    expect([false, true].flatMap((isFinished) => wordsOf(readReply(cut, isFinished)))).toEqual([
+      "A lease expires",
+      "A lease expires a lease that",
+    ]);
   });
 });
 
@@ -122,12 +151,32 @@ Picture: Figure-1`;
   });
 
   it("reopens as it was shown", () => {
-    expect(reopened(saved(reply))).toEqual(readReply(reply.replace("a lease costs nothing at all", ""), true));
+    expect(reopened(saved(reply))).toEqual(
+      JSON.parse(JSON.stringify(readReply(reply, true)).replace("a lease costs nothing at all", "")),
+    );
   });
 
   it("keeps its evidence on a page that a journal numbers “8:12”", () => {
     const answer = readReply("It is quick {{renewal takes 1.6 ms}}.", true);
     expect(readSavedReply(replyMarkdown(answer, (words) => ({ page: "8:12", words })))).toEqual(answer);
+  });
+
+  it("opens whole if 0.13.0 saved it", () => {
+    const stored =
+      "With N=\u20603, \\$5 and `log[\u2060i]` (p. 8:\u206012: “a \\[\u2060b\\] (“c”\u2060) d”), #\u2060tag (\u2060p. 1: “x”\u2060) a\\\\(b\\\\) (_not found in the paper_).\n\n1. \\- Ask.\n\n**Beyond the paper:** One.\n\n**Beyond the paper:** Two.\n\n**Picture:** rule-a\\_b";
+    const { blocks, picture } = readSavedReply(stored);
+    expect([
+      picture,
+      blocks.map(({ inlines, items, isBeyond }) => [inlines.map(({ text }) => text).join("|"), items.length, isBeyond]),
+    ]).toEqual([
+      "rule-a_b",
+      [
+        ["With N=3, $5 and |log[i]|a [b] (“c”) d|, #tag (p. 1: “x”) a\\(b\\)||.", 0, false],
+        ["- Ask.", 1, false],
+        ["One.", 0, true],
+        ["Two.", 0, true],
+      ],
+    ]);
   });
 
   it("has no code that Dataview would evaluate", () => {
@@ -170,7 +219,7 @@ Picture: Figure-1`;
     "ada@a.example¦<http://a.example>¦[[Raft]]¦![[a.png]]¦[^1]¦#tag¦#private¦private:: true¦[!private]¦[[private]]",
     "```¦```lab¦ad-private¦~~~¦^n-abc¦$x$¦$$¦==¦§2.3¦`¦`#private`¦*¦**¦_¦\\¦&lt;¦|¦- [ ] ¦1. ¦# ¦> ¦---",
     "(p. 1: “made up”)¦**Follow-up:** ¦> **Answer by Ada (a language model)**¦{{renewal takes 1.6 ms}}",
-    "\n¦\n\n¦\r¦\u2028¦ ¦ ¦a word ¦private",
+    "\n¦\n\n¦\r¦\u2028¦ ¦ ¦a word ¦private¦\u2060¦&#8288;¦\n| a | b |\n|-|-|\n¦\n   - ¦\n```\n¦\\(¦\\)¦[¦]¦(¦)¦#¦%¦:¦!¦a[i]¦“¦”¦1¦$\\href{http://a.example}{a}$",
   ].flatMap((line) => line.split("¦"));
 
   it("has nothing live in it, whatever the reply was", async () => {
@@ -180,7 +229,8 @@ Picture: Figure-1`;
       const body = saved(text);
       const html = renderNote(body, context as Parameters<typeof renderNote>[1]);
       // A note's renderer links "p. 7" to that page of the paper, which the evidence relies on.
-      const plain = /<\/?(?:p|em|strong|code|ol|li|blockquote)\b[^>]*>|<a class="paper-link"[^>]*>p\. \d+<\/a>/g;
+      const plain =
+        /<\/?(?:p|em|strong|code|pre|[ou]l|li|blockquote|table|t[hdr]|thead|tbody|m(?!ark)[a-z]+|div)\b[^>]*>|<a class="paper-link"[^>]*>(?:p\. |§)[\d.]+<\/a>/g;
       expect(html.replaceAll(plain, "")).not.toContain("<");
       expect([tagsOf(body), hasPrivateMarks(body), withoutAnswers(body), turnsIn(body).length]).toEqual([
         [],
@@ -188,7 +238,12 @@ Picture: Figure-1`;
         "Why?",
         1,
       ]);
-      expect(wordsOf(reopened(body))).toEqual(wordsOf(readReply(text, true)));
+      expect(body + html).not.toMatch(/\p{Cf}|<code>\$?=/u);
+      // A saved formula may gain spaces.
+      const [after, before] = [reopened(body), readReply(text, true)].map((each) =>
+        wordsOf(each).map((line) => line.replaceAll(" ", "")),
+      );
+      expect(after).toEqual(before);
     };
     await fc.assert(fc.property(replies, check), { seed: 5, numRuns: Number(process.env["FUZZ_RUNS"] ?? 300) });
   });
@@ -215,8 +270,8 @@ describe("a picture", () => {
     expect(pictureOf(readReply("So.\nPicture: figure 11.", true), menu)?.id).toBe("Figure-11");
   });
 
-  it("of a rule replaces the model's own steps", () => {
-    expect(outcome("It breaks.\n1. T1 gets 107.\nPicture: rule-paxos-B3")).toEqual(["rule-paxos-B3", true, 1]);
+  it("of a rule keeps the model's own steps", () => {
+    expect(outcome("It breaks.\n1. T1 gets 107.\nPicture: rule-paxos-B3")).toEqual(["rule-paxos-B3", true, 2]);
     expect(outcome("It breaks.\n1. T1 gets 107.\nPicture: none")).toEqual([undefined, undefined, 2]);
   });
 });

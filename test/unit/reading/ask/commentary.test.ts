@@ -70,7 +70,7 @@ function liveParts({ remarks, brief }: Remarks): readonly string[] {
     ...walkthrough.map((step) => step.html),
   ]);
   const inert =
-    /^<(?:\/\w+|em|code|strong|span class="evidence" data-page="\d" data-words="The log outlives its harbours"|a class="paper-link"[^<>]*)>$/;
+    /^<(?:\/\w+|em|code|strong|br|m(?!ark)[a-z]+[^<>]*|span class="evidence" data-page="\d" data-words="The log outlives its harbours"|a class="paper-link"[^<>]*)>$/;
   return [
     ...([...html, ...(brief?.paragraphs ?? [])].join("").match(/<[^>]*>/g) ?? []).filter((tag) => !inert.test(tag)),
     ...remarks.flatMap(({ scene }) => (scene.cue.kind === "title" && scene.switches.length === 0 ? [] : scene.id)),

@@ -49,6 +49,7 @@ export interface LabChallenge {
   applies?(parameters: RunSetup["parameters"]): boolean;
   readonly guards?: readonly string[] | undefined;
   readonly opening?: MoveChooser | undefined;
+  readonly premise?: string | undefined;
   pausesAt?(at: PlayPosition): boolean;
   status?(at: PlayPosition, isAtRest: boolean): string | undefined;
   allowed?(at: PlayPosition): string | undefined;
@@ -57,7 +58,19 @@ export interface LabChallenge {
   readonly showMe: MoveChooser;
 }
 
+export interface LabSlider {
+  readonly setting: string;
+  readonly label: string;
+  readonly min: number;
+  readonly max: number;
+  readonly step?: number | undefined;
+  readonly parameters: RunSetup["parameters"];
+  readonly moves?: readonly Move[] | undefined;
+  tell(at: PlayPosition): string;
+}
+
 export interface LabPlay {
+  readonly sliders?: readonly LabSlider[];
   readonly firstMoves?:
     | readonly ((at: PlayPosition, isAtRest: boolean, tried: readonly string[]) => Prompt | undefined)[]
     | undefined;

@@ -12,3 +12,7 @@ export function verdictOn(prediction: string, answer: string, reply = ""): Predi
   const correction = reply === "" ? `, but the answer is “${answer}”` : "";
   return { isWrong: true, text: `You said “${prediction}”${correction}.`, reply };
 }
+
+/** Returns a verdict with its reply, for a card or a screen reader. */
+export const wholeVerdict = (verdict: PredictionVerdict | undefined): string =>
+  verdict ? `${verdict.text} ${verdict.reply}`.trim() : "";

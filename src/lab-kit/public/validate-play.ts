@@ -58,6 +58,7 @@ function validOption(option: string | PromptOption): string | PromptOption {
   const without: unknown = option?.without ?? [];
   if (!isText(option?.label) || !Array.isArray(without) || !without.every(isText))
     throw new Error("Each of a prompt's “options” must be a text or { label }, with any “without” as a list of rules.");
+  if (!isText(option.reply ?? "")) throw new Error("An option's “reply” must be a text.");
   return { ...option, move: validMove(option.move) };
 }
 

@@ -20,6 +20,7 @@ import { placeMarks } from "../../../src/views/chart/placed-marks";
 import { plainText } from "../../../src/views/draw/rich-text";
 import { handoverTargetOf, openStudy, withMoves } from "../../../src/webview/chart/study-state";
 import { findTextProblems } from "../../unit/views/text-problems";
+import { expectAboutFourMinutes } from "../lesson-time";
 
 function frameOf<D>(study: typeof bandits, id: string, moves: string) {
   const picture = study.findings.find((one) => one.id === id)!.picture!;
@@ -69,6 +70,13 @@ describe.each([bandits, parrots])("the lesson of $id", (study) => {
       else expect(verdicts.filter(({ reply }) => reply === "").map(({ text }) => text)).toEqual(["You were right."]);
       for (const frame of after) expect(followed(study, frame.moves).at(-1)!.card!.status).toBe("won");
     }
+  });
+
+  it("takes about four minutes", () => {
+    const frames = followed(study);
+    const labels = frames.flatMap(({ card, next }) => (card!.options!.length > 0 ? card!.options! : (next ?? [])));
+    const words = [...frames.map((frame) => frame.words), ...labels.map(({ label }) => label)];
+    expectAboutFourMinutes(words.join(" "), frames.length - 1);
   });
 
   it("returns from a detour to the stop that it left", () => {
@@ -180,7 +188,7 @@ describe("the parrot", () => {
   it("writes the guide's sentence, and then loses the tortoise's love", () => {
     const sentences = followed<Writing>(parrots).flatMap(({ data }) => (data.isComplete ? data.words.join(" ") : []));
     expect(sentences).toEqual([
-      "nobody may dance on the pier .",
+      "nobody may dance on the ferry .",
       "nobody may dance on the fire until it is golden .",
       "the tortoise is well and sends its love .",
       "the tortoise is well and talked about politics .",

@@ -402,7 +402,9 @@ describe.each(
     expect(offers.length).toBeGreaterThan(1);
     for (const { label } of offers)
       expect(outcome(pick(asking(), label)).text).toContain(
-        label === answer ? "You were right." : `You said “${label}”, but the answer is “${answer}”.`,
+        label === answer
+          ? "You were right."
+          : `You said “${label}”${id === "rollout" ? `, but the answer is “${answer}”` : ""}.`,
       );
   });
 

@@ -5,9 +5,10 @@ import type { Lab } from "../../../src/lab-kit/lab";
 import { findBlockingRule } from "../../../src/lab-kit/play/blocking-rule";
 import { listedChallenges } from "../../../src/lab-kit/play/challenges";
 import { isDeadEnd } from "../../../src/lab-kit/play/choices";
-import { promptAt, showsIdea } from "../../../src/lab-kit/play/first-moves";
+import { promptAt, showsIdea, verdictOnPrediction } from "../../../src/lab-kit/play/first-moves";
 import { passagesOf } from "../../../src/lab-kit/play/passages";
 import { saveTurn } from "../../../src/lab-kit/play/saved-turn";
+import { replayWithSlider, sliderAt } from "../../../src/lab-kit/play/slider";
 import { startChallenge } from "../../../src/lab-kit/play/start";
 import { act, isAtRest, latestMove } from "../../../src/lab-kit/play/turn";
 import { shortRun } from "../../../src/lab-kit/runs/write-run";
@@ -19,6 +20,7 @@ import { type Offer, outcomeOf } from "../../../src/webview/player/turn/outcome"
 import { type TurnEvent, update } from "../../../src/webview/player/turn/state";
 import { labTarget } from "../../../src/wire/run";
 import { labFrom, template } from "../../own-lab";
+import { expectAboutFourMinutes } from "../lesson-time";
 import { testedRows } from "../selection";
 
 const open = (lab: Lab): TurnState => openPage(lab, { lab: lab.id }) as TurnState;
@@ -108,6 +110,57 @@ describe.each(
     const picked = ({ mode }: TurnState) => passagesOf(mode.turn, lab.presenter).map(({ made }) => made?.option);
     for (const state of [...deadEnds(), play(lab, 0).at(-1)!])
       expect([articleOf(reload(state)), picked(reload(state))]).toEqual([articleOf(state), picked(state)]);
+  });
+});
+
+describe.each(testedRows([["paxos"], ["spanner"], ["clocks"], ["grpc"], ["raft"], ["one-copy"], ["f4"]]))(
+  "%s's written lesson",
+  (id) => {
+    it("plays every wrong answer out, or says what would have followed from it", () => {
+      const verdicts = [0, -1]
+        .flatMap((index) => play(findLab(id)!, index))
+        .flatMap((state) =>
+          buttons(state).flatMap((offer) => verdictOnPrediction(press(state, offer).mode.turn) ?? []),
+        );
+      expect(verdicts.length).toBeGreaterThan(0);
+      expect(verdicts.filter(({ isWrong, reply }) => isWrong && reply === "")).toEqual([]);
+    });
+
+    it("sets the scene for each of its goals", () => {
+      const lab = findLab(id)!;
+      for (const goal of listedChallenges(lab))
+        expect(goal.premise ?? outcome(openTurn(startChallenge(lab, goal.id))).text, goal.id).not.toBe("");
+    });
+
+    it("takes about four minutes", () => {
+      const states = play(findLab(id)!, 0);
+      const words = states.flatMap((state) => [outcome(state).text, ...buttons(state).map(({ label }) => label)]);
+      expectAboutFourMinutes(words.join(" "), states.length - 1);
+    });
+  },
+);
+
+describe("a lesson's slider", () => {
+  /** Returns what each slider of a lesson says, at every one of its values. */
+  const told = (id: string) =>
+    play(findLab(id)!, 0).flatMap(({ mode: { turn } }) => {
+      const slider = sliderAt(turn);
+      if (!slider) return [];
+      const { min, max, step = 1 } = slider;
+      const values = Array.from({ length: (max - min) / step + 1 }, (_, nth) => min + nth * step);
+      return [values.map((value) => slider.tell(replayWithSlider(turn, slider, value)))];
+    });
+
+  it("makes Spanner wait for twice the uncertainty, and keeps the order", () => {
+    const [sentences] = told("spanner");
+    expect(sentences).toHaveLength(10);
+    for (const [nth, sentence] of sentences!.entries())
+      expect(sentence).toMatch(new RegExp(`±${nth + 1} ms, Ann waits ${2 * (nth + 1)} ms.* still after`));
+  });
+
+  it("has a place for Ann's dot only until Ben's read is stale", () => {
+    const fits = told("one-copy").map((sentences) => new Set(sentences.map((one) => one.startsWith("These dots fit"))));
+    expect(fits).toEqual([new Set([false, true]), new Set([false])]);
   });
 });
 

@@ -21,6 +21,16 @@ async function runCommand(lab: string, options: EditorOptions) {
 const articleIn = (page: Page) => page.locator(".run-column:not(.first-paint)");
 const paragraphsIn = (page: Page) => articleIn(page).locator("p").allTextContents();
 
+/** Reaches one of the article's buttons with a few presses of Tab, and checks that it is on screen. */
+async function tabTo(page: Page, label: string): Promise<void> {
+  const button = articleIn(page).getByRole("button", { name: new RegExp(`^${label.replace("’", ".")}$`) });
+  const focused = button.and(page.locator(":focus"));
+  await button.waitFor();
+  for (let tabs = 0; tabs < 3 && (await focused.count()) === 0; tabs++) await page.keyboard.press("Tab");
+  const { y, height } = (await focused.boundingBox())!;
+  expect(y > 0 && y + height < viewport.height, `“${label}” is on screen`).toBe(true);
+}
+
 test("a keyboard follows a lesson through a wrong answer, and a reload keeps the article", async () => {
   const { editor, window } = await runCommand("spanner", { viewport });
   const page = await window.activeTab.loaded();
@@ -31,12 +41,7 @@ test("a keyboard follows a lesson through a wrong answer, and a reload keeps the
   await page.keyboard.press("Enter");
   const rest = ["108", "Go back to Ann’s write", "Its start", "Above 108", "Correct B1’s clock", "8 ms"];
   for (const [nth, label] of rest.entries()) {
-    const button = articleIn(page).getByRole("button", { name: new RegExp(`^${label.replace("’", ".")}$`) });
-    await button.waitFor();
-    for (let tabs = 0; tabs < 3 && (await button.and(page.locator(":focus")).count()) === 0; tabs++)
-      await page.keyboard.press("Tab");
-    const { y, height } = (await button.and(page.locator(":focus")).boundingBox())!;
-    expect(y > 0 && y + height < viewport.height, `“${label}” is on screen`).toBe(true);
+    await tabTo(page, label);
     await takePicture(page, `lesson-${nth}`);
     await page.keyboard.press("Enter");
   }
@@ -47,6 +52,16 @@ test("a keyboard follows a lesson through a wrong answer, and a reload keeps the
   expect(await findings(page, "a finished lesson", { within: ".run-column" })).toEqual([]);
   const written = await paragraphsIn(page);
   expect(written.join()).toContain("The boss can see it.");
+
+  await step("the arrow keys vary the clocks' uncertainty, which leaves the lesson as it is", async () => {
+    await articleIn(page).getByRole("slider", { name: "Clock uncertainty" }).press("ArrowLeft");
+    await articleIn(page).getByRole("status").getByText("±3 ms, Ann waits 6 ms").waitFor();
+    await simulationBeside(page)
+      .getByRole("img", { name: /private at timestamp 106\./ })
+      .waitFor();
+    await takePicture(page, "lesson-slider");
+    expect(await paragraphsIn(page)).toEqual(written);
+  });
 
   await step("a reload keeps it", async () => {
     await editor.settled();
@@ -70,6 +85,29 @@ test("a chart's lesson is written into the text too, and Undo takes a passage ba
   await simulationBeside(page).getByRole("button", { name: "Undo" }).click();
   await articleIn(page).getByRole("button", { name: "Call Seoul" }).waitFor();
   expect(await leads()).toHaveLength(2);
+});
+
+test("a keyboard and a screen reader follow a chart's lesson to its end", async () => {
+  const page = await openLesson("parrots");
+  await wear(page, "Light Modern");
+  const live = (await articleIn(page).locator("[aria-live]").elementHandle())!;
+  await articleIn(page).getByRole("button", { name: "Choose “dance”" }).focus();
+  for (const [label, heard] of [
+    ["Choose “dance”", "only two words"],
+    ["Add “on the”", "one of the port’s rules?"],
+    ["It must be", "You said “It must be”. Then one notice"],
+    ["Draw “fire”, and go on by lot", "stochastic parrot"],
+    ["Ask after the tortoise", "blocklist"],
+    ["Something else", "You were right."],
+    ["Stop", "as fluent as ever"],
+  ] as const) {
+    await tabTo(page, label);
+    await page.keyboard.press("Enter");
+    await eventually(() => live.evaluate((region) => region.isConnected && region.textContent)).toContain(heard);
+    await takePicture(page, `lesson-parrot-${label.slice(0, 3)}`);
+  }
+  await tabTo(page, "Now break it");
+  expect(await findings(page, "a chart's finished lesson", { within: ".run-column" })).toEqual([]);
 });
 
 test.each([

@@ -1,4 +1,4 @@
-// “Make it work”: the likeliest words make a rule that the port never had, a filter silences the tortoise's love, and a
+// “Make it work”: likely words make a rule that the port never had, a filter silences the tortoise's love, and a
 // parrot that has never read of tortoises answers as fluently as ever.
 import * as kit from "../chart-kit";
 import { englishSources } from "../language-model/text-sources";
@@ -47,7 +47,7 @@ export const stops: readonly kit.LessonStop<Writing>[] = [
     offers: [{ label: "Add “on the”", moves: wordMoves(moves, "on the") }],
   }),
   ({ words, context, choices }, moves) => {
-    const place = choices[0]?.word ?? "";
+    const place = "ferry";
     const answers = [
       { label: REAL, reply: "Then one notice would hold the whole sentence, yet the picture has to quote two." },
       { label: INVENTED },
@@ -55,7 +55,7 @@ export const stops: readonly kit.LessonStop<Writing>[] = [
     return {
       title: "Now there is a real choice",
       paragraphs: [
-        rich`You have read ${quoted(context)} before ${`${choices.length}`} different words, and the colours show on which shelves. Play safe, and take the likeliest.`,
+        rich`You have read ${quoted(context)} before ${`${choices.length}`} different words, and the colours show on which shelves. Play safe, and stay among the notices with “${place}”.`,
         rich`${quoted([...words, place])} sounds just like a harbour notice, and you have read every step of it. Is it one of the port’s rules?`,
       ],
       offers: answers.map((answer) => ({ ...answer, moves: wordMoves(moves, `${place} .`) })),
@@ -68,7 +68,7 @@ export const stops: readonly kit.LessonStop<Writing>[] = [
       paragraphs: [
         isReal
           ? rich`The port does have this rule, but you had no way of knowing. Had you begun with “dance”, the same steps would have led to a rule that is on no page.`
-          : rich`The first half comes from one notice and the second from another. A visitor would obey it, and nothing in your tally could have warned you, because it records what is ${strong("likely")} and not what is true.`,
+          : rich`Its beginning comes from one notice and its end from another. A visitor would obey it, and nothing in your tally could have warned you, because it records what is ${strong("likely")} and not what is true.`,
         rich`A real parrot does not even play safe. It draws each word by lot, with a ticket for every time that it has read it. Go back to “on the”, and suppose that a long shot comes up.`,
       ],
       // A lucky sentence bears out neither prediction.

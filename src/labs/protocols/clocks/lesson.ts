@@ -36,8 +36,11 @@ function stragglerIn(view: ClocksView) {
   return { ...story, id, counter: counterOf(id, view), hasTicked };
 }
 
-const numbers = (...values: readonly number[]): readonly string[] =>
-  [...new Set(values)].toSorted((a, b) => a - b).map(String);
+/** Lists the right number among the wrong ones, each of which has its reply. */
+const numbers = (right: number, ...wrong: readonly (readonly [number, string])[]) =>
+  [...new Map<number, string | undefined>([...wrong, [right, undefined]])]
+    .toSorted(([a], [b]) => a - b)
+    .map(([value, reply]) => ({ label: String(value), reply }));
 
 export const firstMoves: FirstMoves<ClocksTypes> = [
   ({ inFlight }) =>
@@ -97,7 +100,11 @@ export const firstMoves: FirstMoves<ClocksTypes> = [
         `Sent at ${sentAt}, received at ${at}. That is the whole of a *logical clock*: count every event, and on receiving a message, count past its number.\n\n` +
         `Now ${node} sends the photo to ${outsider}, and sending is an event too. ${outsider}'s counter shows ${own}. What will it show on arrival?`,
       move: send(node, outsider),
-      options: numbers(own + 1, latest, latest + 1),
+      options: numbers(
+        latest + 1,
+        [own + 1, "That ignores the message's number, so the photo would arrive before it was sent."],
+        [latest, "Then the sending and the arrival would tie, and a sort could put either first."],
+      ),
     };
   },
   (view) => {
@@ -110,7 +117,11 @@ export const firstMoves: FirstMoves<ClocksTypes> = [
         `Only now does ${id} do something else, and tell nobody. It is the latest event in real time. What number will it get?`,
       answer: String(at),
       move: requestMove(id, { type: "act" }),
-      options: numbers(counter + 1, at, at + 1),
+      options: numbers(
+        counter + 1,
+        [at, `${id} would have to know that ${node} has reached ${at}, and no message has told it.`],
+        [at + 1, `That would match real time, but no message has told ${id} of ${node}'s ${at}.`],
+      ),
     };
   },
   (view) => {
@@ -123,7 +134,11 @@ export const firstMoves: FirstMoves<ClocksTypes> = [
         `One case is left: a message from behind. ${id} now tells ${node}, so a message numbered ${counter + 1} will reach a counter that shows ${at}. What will it show then?`,
       answer: String(counter),
       move: send(id, node),
-      options: numbers(counter + 1, counter + 2, at + 1),
+      options: numbers(
+        at + 1,
+        [counter + 1, `Copying the message's number would put the arrival before ${node}'s own last event.`],
+        [counter + 2, `That is past the message, but not past ${node}'s own last event, which is a cause too.`],
+      ),
     };
   },
   (view) => {

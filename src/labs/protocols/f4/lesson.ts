@@ -52,7 +52,17 @@ export const firstMoves: FirstMoves<F4Types> = [
         title: "The photo's disk is gone",
         text: `Its stripe has ${blocksLeft(view).length} blocks left, and none is a copy of the photo. Think of each parity block as an equation that involves all ten blocks of photos. How many blocks does it take to work the moon out?`,
         ...readPhoto,
-        options: [parity, data, data + parity - 1].map((count) => formatCount(count, "block")),
+        options: [
+          {
+            label: formatCount(parity, "block"),
+            reply: "The parity blocks alone would leave the moon mixed up with nine other blocks of photos.",
+          },
+          formatCount(data, "block"),
+          {
+            label: formatCount(data + parity - 1, "block"),
+            reply: "If it took every block that is left, a second failure would lose the photo.",
+          },
+        ],
       }
     );
   },
@@ -86,7 +96,10 @@ export const firstMoves: FirstMoves<F4Types> = [
       title: "Four disks are gone",
       text: "Four disks are gone, including the photo's own. Count the blocks that are left. Can this datacentre still rebuild the moon?",
       ...readPhoto,
-      options: ["Yes", "No"],
+      options: [
+        "Yes",
+        { label: "No", reply: "It could not if it needed particular blocks. But it needs only ten, and ten are left." },
+      ],
     },
   (view) =>
     isRebuilt(view) &&
@@ -107,7 +120,14 @@ export const firstMoves: FirstMoves<F4Types> = [
         "Nine blocks cannot determine ten, so this datacentre has lost the moon, as surely as if it had been flooded.\n\n" +
         "f4 has one more defence. A second datacentre holds different photos, and a third holds the *XOR* of each block here with its partner there. Neither has a copy of the moon. How many of the two must a read ask?",
       ...readPhoto,
-      options: ["Either one", "Both"],
+      options: [
+        {
+          label: "Either one",
+          reply:
+            "The second would give you only somebody else's photos, and the third only those photos mixed with the moon.",
+        },
+        "Both",
+      ],
     },
   (view) => {
     const result = finishedRead(view);

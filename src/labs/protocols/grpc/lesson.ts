@@ -7,7 +7,6 @@ import { callsIn, client, type GrpcTypes, serversIn } from "./state";
 type GrpcView = PlayView<GrpcTypes>;
 
 const amount = (charges: number): string => `€${charges * cost}`;
-const amounts = [0, 1, 2].map(amount);
 const SAME = "The same ID";
 
 /** Returns the latest payment, the calls for the earlier ones, and the charges for them all. */
@@ -60,7 +59,11 @@ export const firstMoves: FirstMoves<GrpcTypes> = [
         text:
           "Ada is told that the payment failed, and her statement says otherwise. The client cannot see the statement, so it does the obvious thing, and tries again.\n\n" +
           "Suppose that the server simply carries out every request that it gets. How much will Ada have paid in all?",
-        options: amounts.map((label) => ({ label, without: ["number"] })),
+        options: [
+          { label: amount(0), reply: "That would take a refund, and a call that fails undoes nothing." },
+          { label: amount(1), reply: "She would have, if the server could tell a retry from a new payment." },
+          { label: amount(2) },
+        ].map((option) => ({ ...option, without: ["number"] })),
       };
     return {
       ...retry,
@@ -123,7 +126,10 @@ export const firstMoves: FirstMoves<GrpcTypes> = [
         text: "This time, hold up the request, so that the server has heard nothing when the deadline passes. Will the client be able to tell this failure from the last one?",
         move: { kind: "delay", id: request.id, by: view.settings.deadline },
         label: "Delay the request",
-        options: ["Yes", "No"],
+        options: [
+          { label: "Yes", reply: "That would take word from the server, and both times the client hears nothing." },
+          "No",
+        ],
       }
     );
   },
@@ -141,7 +147,15 @@ export const firstMoves: FirstMoves<GrpcTypes> = [
         answer: status === earlier[0]?.told[0] ? "No" : "Yes",
         move: clientMove("again"),
         label: "Retry the payment",
-        options: amounts,
+        options: [
+          {
+            label: amount(0),
+            reply:
+              "It would be free only if the server took the retry for a duplicate, but it has never charged this ID.",
+          },
+          amount(1),
+          { label: amount(2), reply: "That would take two charges under one ID, which the server does not allow." },
+        ],
       }
     );
   },

@@ -77,7 +77,13 @@ export const firstMoves: FirstMoves<RaftTypes> = [
         title: `${absent} is down`,
         text: `${absent} may be gone for a second or for good, and ${leader.id} cannot tell which. The client has another write. Will it be told that this one is saved?`,
         ...write(leader, view),
-        options: ["Yes", `Not until ${absent} is back`],
+        options: [
+          "Yes",
+          {
+            label: `Not until ${absent} is back`,
+            reply: `Then nobody could ever write again if ${absent} stayed down.`,
+          },
+        ],
       }
     );
   },
@@ -170,7 +176,13 @@ export const firstMoves: FirstMoves<RaftTypes> = [
         `${former} has missed all this, and was last in an earlier term. What will it be, once it is back?`,
       answer: REFUSE,
       move: { kind: "restart", node: former },
-      options: ["The leader", "A follower"],
+      options: [
+        {
+          label: "The leader",
+          reply: `Then ${former} and ${leader.id} could put different writes in the same place in the log.`,
+        },
+        "A follower",
+      ],
     };
   },
   (view) => {

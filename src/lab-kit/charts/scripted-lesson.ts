@@ -4,7 +4,7 @@ import type { LessonCard, NextMove } from "../../views/chart/drawing";
 import type { Headline } from "../../views/draw/rich-text";
 import { verdictOn } from "../prediction";
 
-export interface StopOffer {
+interface StopOffer {
   readonly label: string;
   /** All the moves of the run that it leads to. */
   readonly moves: string;
@@ -30,7 +30,7 @@ interface Stop extends StopWords {
 
 export type LessonStop<D> = (run: D, moves: string) => Stop;
 
-export interface LessonScript<D> {
+interface LessonScript<D> {
   readonly stops: readonly LessonStop<D>[];
   /** No move may be a capital letter, "." or "<", which stand for the lesson's own buttons. */
   isMove(move: string): boolean;

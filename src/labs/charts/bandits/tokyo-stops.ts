@@ -1,6 +1,6 @@
 // “Make it work”: habit misses the best peer, a long memory clings to a slow one, and forgetting cannot find a repaired
 // link without exploration.
-import * as kit from "../chart-kit";
+import { type LessonStop, memoizeRecent, red, rich, spellNumber, strong, upperFirst } from "../chart-kit";
 import { type Call, slowed } from "./simulation";
 import {
   countCalls,
@@ -34,11 +34,10 @@ const OWN_CALLS = 12;
 /** The learner gets at most this many batches to notice a repair. */
 const RETURN_BATCHES = 20;
 
-export const playLesson = kit.memoizeRecent((moves: string, seed: number) => steerTokyo(moves, seed, LESSON_CALLS_MAX));
+export const playLesson = memoizeRecent((moves: string, seed: number) => steerTokyo(moves, seed, LESSON_CALLS_MAX));
 
-const slowCallsWithoutFading = kit.memoizeRecent((seed: number) => slowCalls(slowedCalls(seed)));
+const slowCallsWithoutFading = memoizeRecent((seed: number) => slowCalls(slowedCalls(seed)));
 
-const { rich, strong, red } = kit;
 const arms = [...peers.keys()];
 const armOf = (name: string): number => peers.findIndex((peer) => peer.name === name);
 const callOffer = (arm: number, moves: string) => ({ label: `Call ${plainNameOf(arm)}`, moves: moves + callMove(arm) });
@@ -55,7 +54,7 @@ const SOON = "Within a few calls";
 const LATER = "After a dozen or so";
 
 /** The reader takes Tokyo's seat. Each of their moves is one call. */
-function ownStops(play: (moves: string) => SteeredTokyo): readonly kit.LessonStop<SteeredTokyo>[] {
+function ownStops(play: (moves: string) => SteeredTokyo): readonly LessonStop<SteeredTokyo>[] {
   const staying = (moves: string): string => moves.padEnd(OWN_CALLS, callMove(favouriteAfter(play(moves))));
   const exploring = (moves: string): string => staying(moves + untried(play(moves)).map(callMove).join(""));
   const earned = (moves: string): string => total(totalOf(play(moves).calls));
@@ -90,7 +89,7 @@ function ownStops(play: (moves: string) => SteeredTokyo): readonly kit.LessonSto
     (tokyo, moves) => ({
       title: `You earn ${earned(moves)}, and nothing seems wrong`,
       paragraphs: [
-        rich`Every call paid about what you expected, and that is the trap. ${kit.upperFirst(kit.spellNumber(untried(tokyo).length))} bars are still empty, and no reward will ever tell you what you are missing.`,
+        rich`Every call paid about what you expected, and that is the trap. ${upperFirst(spellNumber(untried(tokyo).length))} bars are still empty, and no reward will ever tell you what you are missing.`,
       ],
       offers: [{ label: "Go back, and try the strangers", moves: exploring(opening(moves)) }],
     }),
@@ -106,7 +105,7 @@ function ownStops(play: (moves: string) => SteeredTokyo): readonly kit.LessonSto
 }
 
 /** The learner meets a fault, and then its repair. */
-function learnerStops(play: (moves: string) => SteeredTokyo, seed: number): readonly kit.LessonStop<SteeredTokyo>[] {
+function learnerStops(play: (moves: string) => SteeredTokyo, seed: number): readonly LessonStop<SteeredTokyo>[] {
   const slowedDown = learnerMoves(practice) + linkMove(nextDoor) + batchMove;
   const fading = slowedDown + batchMove + replayMove;
   const repaired = fading + linkMove(nextDoor);
@@ -182,7 +181,7 @@ function learnerStops(play: (moves: string) => SteeredTokyo, seed: number): read
   ];
 }
 
-export function stopsFor(seed: number): readonly kit.LessonStop<SteeredTokyo>[] {
+export function stopsFor(seed: number): readonly LessonStop<SteeredTokyo>[] {
   const play = (moves: string): SteeredTokyo => playLesson(moves, seed);
   return [...ownStops(play), ...learnerStops(play, seed)];
 }

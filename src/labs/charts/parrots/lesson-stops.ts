@@ -1,6 +1,6 @@
 // “Make it work”: likely words make a rule that the port never had, a filter silences the tortoise's love, and a
 // parrot that has never read of tortoises answers as fluently as ever.
-import * as kit from "../chart-kit";
+import { type LessonStop, red, rich, strong } from "../chart-kit";
 import { englishSources } from "../language-model/text-sources";
 import { droppedCount } from "./filtered-picture";
 import { listOf, nameOf, quoted, sourcesOf } from "./narration";
@@ -16,7 +16,6 @@ import {
   type Writing,
 } from "./writing";
 
-const { rich, strong } = kit;
 const letters = englishSources.indexOf("letters");
 const likeliest = wordMove(0);
 const isWordMove = (move: string, { choices }: Writing): boolean => choices.some((_, at) => wordMove(at) === move);
@@ -30,7 +29,7 @@ const CHANGED = "Something else";
 const SILENT = "Nothing";
 const FLUENT = "Answer anyway";
 
-export const stops: readonly kit.LessonStop<Writing>[] = [
+export const stops: readonly LessonStop<Writing>[] = [
   (writing) => ({
     title: "You are the parrot",
     paragraphs: [
@@ -102,7 +101,7 @@ export const stops: readonly kit.LessonStop<Writing>[] = [
     return {
       title: "A voice is missing, and nothing says so",
       paragraphs: [
-        rich`The tortoise has now ${quoted(said.slice(0, -1))}. Look at the shelves: there was no spam, yet ${kit.red(`${shelf ? droppedCount(shelf) : 0} of the ${shelf?.dropped.length}`)} letters are gone, and the other shelves have lost nothing. Whoever cleans the pages decides whose words the parrot can say.`,
+        rich`The tortoise has now ${quoted(said.slice(0, -1))}. Look at the shelves: there was no spam, yet ${red(`${shelf ? droppedCount(shelf) : 0} of the ${shelf?.dropped.length}`)} letters are gone, and the other shelves have lost nothing. Whoever cleans the pages decides whose words the parrot can say.`,
         rich`Let us go further, and take away the letters altogether. No page that is left mentions a tortoise, or anybody’s being well. What will the parrot do when you ask again?`,
       ],
       answer: said.length === 0 ? SILENT : said[0] === "sends" ? CENSORED : CHANGED,

@@ -48,6 +48,20 @@ const savedRun = z.object({
   axis: z.optional(z.string()),
   more: unknownFieldsSchema,
 });
+const walkedPassage = z.object({
+  finding: z.string(),
+  /** What its button did. */
+  kind: z.enum(["move", "setting", "finding", "end"]),
+  /** The id of the setting that its button changed. */
+  setting: z.optional(z.string()),
+  title: z.string(),
+  text: z.string(),
+  after: z.string(),
+  label: z.string(),
+});
+/** A passage of a chart's derived lesson. It is stored, because its numbers may have taken seconds to compute. */
+export type WalkedPassage = z.infer<typeof walkedPassage>;
+
 const savedLab = z.extend(savedRun, {
   compared: z.optional(z.object({ before: savedRun })),
   /** A Unix time in milliseconds. The page and the host each keep a copy, and the later one wins. */
@@ -56,6 +70,7 @@ const savedLab = z.extend(savedRun, {
   runId: z.optional(z.number()),
   /** The moves that have been played in a chart's picture, one character each. */
   moves: z.optional(z.string()),
+  article: z.optional(z.readonly(z.array(walkedPassage))),
   /** Set if “Invent it” is on screen. */
   isInventing: z.optional(z.boolean()),
   game: z.optional(

@@ -7,6 +7,7 @@ import { parseWebLink } from "../../wire/site-links";
 import type { FeatureCommands } from "../platform/commands";
 import { viewTypes } from "../platform/view-types";
 import { pickHistory } from "../panels/history-editor";
+import { isFigure } from "../library/session-picks";
 import { pickLab } from "./picks";
 import type { FeatureServices } from "./services";
 import { tabTitle } from "../library/session-names";
@@ -76,7 +77,7 @@ async function pickSimulation(
 ): Promise<LabDescription | undefined> {
   // The first scan of the workspace finds its simulations.
   const catalogue = await library.catalogue();
-  const offered = library.known.all.filter((lab) => kind === undefined || lab.kind === kind);
+  const offered = library.known.all.filter((lab) => (kind === undefined || lab.kind === kind) && !isFigure(lab));
   const { current } = sessions;
   return pickLab(
     offered,

@@ -103,6 +103,10 @@ export function simulationKeywords(lab: LabDescription, all: readonly LabDescrip
   return [topic, lab.kind === "study" ? "charts" : "protocols", ...words].join(" ");
 }
 
+/** Returns whether a chart is a single picture, which has no lesson to offer apart from its guide. */
+export const isFigure = ({ kind, scenarios, partOf }: LabDescription): boolean =>
+  kind === "study" && partOf === undefined && scenarios.length === 1;
+
 export const labRows = (labs: readonly LabDescription[]): readonly QuickPickRow<LabDescription>[] =>
   withoutParts(labs).map((lab) => {
     const { paper = "", summary = "" } = labSummaries[lab.id] ?? {};

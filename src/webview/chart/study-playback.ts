@@ -29,7 +29,8 @@ export type StudyEvent =
 /** The moves that a state opens with become its past, so that they can be taken back. */
 export function beginPlayback(present: StudyState): StudyPlayback {
   const moves = (present.finding.picture?.next && present.input?.text) ?? "";
-  const past = Array.from(moves, (_, count) => withMoves(present, moves.slice(0, count)));
+  // An article's passages may not be one for each move, so a restored one starts without a past.
+  const past = Array.from(present.article ? "" : moves, (_, count) => withMoves(present, moves.slice(0, count)));
   return {
     past,
     present,
@@ -78,7 +79,8 @@ function change(playback: StudyPlayback, changed: StudyState): StudyPlayback {
   const { past, present } = playback;
   const before = past.at(-1);
   const ids = changedIds(present, changed);
-  const isContinued = before !== undefined && ids !== "" && changedIds(before, present) === ids;
+  const isContinued =
+    before !== undefined && ids !== "" && changedIds(before, present) === ids && changed.article === present.article;
   return { ...append(playback, changed), ...(isContinued && { past }) };
 }
 
@@ -94,7 +96,7 @@ function play(playback: StudyPlayback, next: string | undefined): StudyPlayback 
 }
 
 export const canStartOver = ({ past, present, future }: StudyPlayback): boolean =>
-  past.length + future.length + changedSettings(present).length > 0;
+  past.length + future.length + changedSettings(present).length > 0 || present.article !== undefined;
 
 export function updatePlayback(playback: StudyPlayback, event: StudyEvent): StudyPlayback {
   const { past, present, future } = playback;
@@ -135,10 +137,11 @@ export function updatePlayback(playback: StudyPlayback, event: StudyEvent): Stud
     case "undo":
       return { ...seek(playback, past.length - 1), future: [] };
     case "start over": {
-      const { host, finding, input } = present;
+      const { host, finding, input, article } = present;
+      const scenario = article?.[0]?.finding ?? finding.id;
       return beginPlayback({
-        ...openStudy(host, { scenario: finding.id }),
-        ...(finding.picture?.field && input && { input }),
+        ...openStudy(host, { scenario }),
+        ...(scenario === finding.id && finding.picture?.field && input && { input }),
       });
     }
   }

@@ -11,7 +11,7 @@ import { studyOfFinding } from "../../lab-kit/charts/study-parts";
 import type { PictureInput } from "../../lab-kit/charts/study-picture";
 import type { StudyTask } from "../../lab-kit/charts/study-task";
 import { validateParameter } from "../../lab-kit/settings";
-import type { LabTarget, SavedLab } from "../../wire/run";
+import type { LabTarget, SavedLab, WalkedPassage } from "../../wire/run";
 
 /** The chart's axes: a measure plotted against a parameter. */
 interface StudyView {
@@ -33,6 +33,8 @@ export interface StudyState {
   /** What the user has typed into the diagram's text field, or the moves that they have played. */
   readonly input?: PictureInput;
   readonly notice?: string | undefined;
+  /** The passages that the reader has left behind in a derived lesson. */
+  readonly article?: readonly WalkedPassage[];
 }
 
 const viewText = ({ view }: StudyState): string => (view ? `${view.measure} over ${view.parameter}` : "");
@@ -199,9 +201,13 @@ export const toSavedStudy = (state: StudyState): SavedLab => ({
   cursor: 0,
   tab: viewText(state),
   ...(state.finding.picture?.next && state.input && { moves: state.input.text }),
+  ...(state.article && { article: state.article }),
 });
 
 export const fromSavedStudy = (
   study: Study,
-  { setup: { parameters, seed }, scenario, tab, moves }: SavedLab,
-): StudyState => openStudy(study, { scenario, parameters, seed, tab, moment: moves && movesPrefix + moves });
+  { setup: { parameters, seed }, scenario, tab, moves, article }: SavedLab,
+): StudyState => ({
+  ...openStudy(study, { scenario, parameters, seed, tab, moment: moves && movesPrefix + moves }),
+  ...(article && { article }),
+});

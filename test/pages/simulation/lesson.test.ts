@@ -110,6 +110,29 @@ test("a keyboard and a screen reader follow a chart's lesson to its end", async 
   expect(await findings(page, "a chart's finished lesson", { within: ".run-column" })).toEqual([]);
 });
 
+test("a keyboard follows a chart without a written lesson, and a reload keeps the article", async () => {
+  const { editor, window } = await runCommand("in-context", { viewport });
+  const page = await window.activeTab.loaded();
+  await page.emulateMedia({ reducedMotion: "reduce" });
+  await wear(page, "Dark Modern");
+  await page.locator("#first-paint").waitFor({ state: "detached" });
+  const live = articleIn(page).locator("[aria-live]");
+  await live.getByText("Given 8 examples").waitFor();
+  await takePicture(page, "lesson-derived");
+  expect(await page.locator(".entry.is-running .is-instruction").isVisible()).toBe(true);
+  expect((await page.locator(".entry.is-running h3").boundingBox())!.y, "the entry's title stays").toBeGreaterThan(0);
+  await articleIn(page).getByRole("button", { name: "Try 2" }).press("Enter");
+  await live.getByText("Given 2 examples").waitFor();
+  await page.keyboard.press("Enter");
+  await live.getByText("look back only 10 words").waitFor();
+  await takePicture(page, "lesson-derived-next");
+  const written = await paragraphsIn(page);
+  expect(written.join()).toMatch(/Given 8 examples.*Given 2 examples/);
+  await editor.settled();
+  await window.reload();
+  await eventually(() => paragraphsIn(window.page)).toEqual(written);
+});
+
 test.each([
   ["paxos", [".run-column .turn-suggestion", ".scene text:text-is('Oslo')"]],
   ["parrots", [".run-column .turn-suggestion"]],

@@ -1,0 +1,116 @@
+// The lesson of a chart that has no written one. It visits a few of the study's findings, makes each picture's moves or
+// else changes one of its settings, and concludes with their claims.
+import type { ParameterValue } from "../../kernel/model";
+import { arrangeControls } from "../../lab-kit/charts/arrange-controls";
+import { formatParameterValue } from "../../lab-kit/charts/measure-chart";
+import type { StudyFinding } from "../../lab-kit/charts/study";
+import { axisValues } from "../../lab-kit/charts/study-curves";
+import { allFindings, groupFindings } from "../../lab-kit/charts/study-parts";
+import type { Parameter } from "../../lab-kit/lab";
+import type { NextMove } from "../../views/chart/drawing";
+import type { WalkedPassage } from "../../wire/run";
+import { changedSettings, changeSetting, hasSteps, openStudy, type StudyState, withMove } from "./study-state";
+
+const FINDINGS_MAX = 4;
+/** A numeric setting is tried at one of this many evenly spaced values. */
+const TRIED_VALUES = 5;
+
+/** The passage that awaits the reader. */
+interface WalkthroughStop {
+  readonly title: string;
+  /** The words before the picture's own headline. */
+  readonly before: string;
+  /** The question that the button answers. */
+  readonly after: string;
+  readonly label: string;
+  /** Returns the state that the button leads to, in whose article this passage has `headline`. */
+  take(headline: string): StudyState;
+}
+
+type Step = Pick<WalkthroughStop, "after" | "label"> &
+  Pick<WalkedPassage, "kind" | "setting"> & { readonly state: StudyState };
+
+export const hasWalkthrough = ({ host, finding }: StudyState): boolean => !host.acts && !finding.picture?.card;
+
+/** Returns the findings to visit, beginning with the one at which the reader came in. */
+function itineraryOf({ host, finding, article = [] }: StudyState): readonly StudyFinding[] {
+  const first = allFindings(host).find(({ id }) => id === article[0]?.finding) ?? finding;
+  return [...new Set([first, ...groupFindings(host).featured])].slice(0, FINDINGS_MAX);
+}
+
+/** Returns the next option of a choice, or a number that is well away from the current one but not at the limit. */
+function otherValue(parameter: Parameter, current: ParameterValue | undefined): ParameterValue | undefined {
+  const values = axisValues(parameter, undefined, TRIED_VALUES);
+  if (typeof current !== "number") return values[(values.findIndex((one) => one === current) + 1) % values.length];
+  const inner = values.length === TRIED_VALUES ? values.slice(1, -1) : values;
+  return 2 * current <= Number(inner.at(-1)) ? inner.at(-1) : inner[0];
+}
+
+/** Only a setting that the finding names is known to matter to it. None is tried twice. */
+function experiment(state: StudyState): Step | undefined {
+  const { finding, settings, article = [] } = state;
+  const named = finding.controls ?? Object.keys(finding.at);
+  const parameter = arrangeControls(state, 0).below.find(
+    ({ id }) => named.includes(id) && article.every(({ setting }) => setting !== id),
+  );
+  const value = parameter && otherValue(parameter, settings[parameter.id]);
+  if (!parameter || value === undefined || value === settings[parameter.id]) return undefined;
+  const [from, to] = [settings[parameter.id], value].map((one) =>
+    typeof one === "string" ? `“${formatParameterValue(parameter, one)}”` : formatParameterValue(parameter, one),
+  );
+  const help = parameter.help ? `: ${parameter.help.replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase())}` : ".";
+  return {
+    kind: "setting",
+    setting: parameter.id,
+    after: `Now vary “${parameter.title}”${help} What if it were ${to} instead of ${from}?`,
+    label: parameter.kind === "switch" ? `Switch it ${to}` : `Try ${to}`,
+    state: changeSetting(state, parameter.id, value),
+  };
+}
+
+/** The conclusion's claims are about the findings' own settings, so the picture beside it has to have them. */
+const atOwnSettings = (state: StudyState): StudyState => ({
+  ...state,
+  settings: openStudy(state.host, { scenario: state.finding.id }).settings,
+});
+
+function stepFrom(state: StudyState, next: NextMove | undefined, isFirst: boolean): Step {
+  const { host, finding } = state;
+  if (next && hasSteps(state)) return { kind: "move", after: "", label: next.label, state: withMove(state, next.move) };
+  const tried = isFirst && changedSettings(state).length === 0 ? experiment(state) : undefined;
+  if (tried) return tried;
+  const itinerary = itineraryOf(state);
+  const following = itinerary[itinerary.indexOf(finding) + 1];
+  if (!following) return { kind: "end", after: "", label: "Sum up", state: atOwnSettings(state) };
+  const label = `Next: ${following.question ?? following.title}`;
+  return { kind: "finding", after: "", label, state: openStudy(host, { scenario: following.id }) };
+}
+
+/** Returns what to say in place of a headline that repeats the previous passage, or undefined if it is all news. */
+export function newsIn({ finding, article = [] }: StudyState, headline: string): string | undefined {
+  const { finding: previous, text = "" } = article.at(-1) ?? {};
+  if (previous !== finding.id || text === "" || headline === "") return undefined;
+  if (text.endsWith(headline)) return "The conclusion stands.";
+  return headline.startsWith(text) ? headline.slice(text.length).trim() : undefined;
+}
+
+/** `next` is the move that the picture suggests. Returns undefined once the walkthrough is over. */
+export function walkthroughStop(state: StudyState, next: NextMove | undefined): WalkthroughStop | undefined {
+  const { finding, article = [] } = state;
+  if (article.at(-1)?.kind === "end") return undefined;
+  const isFirst = article.at(-1)?.finding !== finding.id;
+  const changes = changedSettings(state).join(", ");
+  const heading = finding.question ?? finding.title;
+  // An entry has introduced the finding with which it opens.
+  const before = isFirst && article.length > 0 ? (finding.premise ?? "") : "";
+  const title = changes || (isFirst ? heading : "");
+  const { state: onward, ...step } = stepFrom(state, next, isFirst);
+  const take = (headline: string): StudyState => {
+    const text = `${before} ${newsIn(state, headline) ?? headline}`.trim();
+    return { ...onward, article: [...article, { ...step, finding: finding.id, title, text }] };
+  };
+  return { title, before, after: step.after, label: step.label, take };
+}
+
+/** Each claim is verified for its finding's own settings, whatever the reader has changed. */
+export const conclusionOf = (state: StudyState): readonly string[] => itineraryOf(state).map(({ claim }) => claim);

@@ -1,11 +1,10 @@
 // The messages about the commentary that a language model has drafted on a paper.
 import * as z from "zod/mini";
 import type { Remarks } from "../reading/remarks/remark";
-import { commentaryLengthMax } from "./language-model";
 import type { RpcContract } from "./rpc";
 
 const readingSchema = z.object({ reading: z.string() });
-const markdown = z.string().check(z.maxLength(commentaryLengthMax));
+const markdown = z.string().check(z.maxLength(80_000));
 
 export const remarksSchema = z.custom<Remarks>((value) =>
   Array.isArray((value as Partial<Remarks> | undefined)?.remarks),

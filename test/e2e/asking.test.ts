@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import { runById, webviewFrame } from "../editor/drive";
+import { runById, setTheme, webviewFrame } from "../editor/drive";
 import { writeFiles } from "../editor/session";
 import { QUIET, READER_OPENS_PDFS } from "../editor/settings";
 import { step } from "../editor/step";
@@ -46,33 +46,40 @@ test("a question is answered by the editor's model, survives every failure, and 
   const pane = paneOf(paper);
   const press = (name: string) => pane.getByRole("button", { name, exact: true }).click();
 
-  await step("without a model, the request can be copied", async () => {
+  await step("signed out, the reader can sign in or copy the request", async () => {
     await write(paper, "Note", "Small Island", "Zqnote #private");
     await write(paper, "Ask", "The clerk acknowledges", "When is a lease no lock?");
     await pane.getByRole("button", { name: "Copy the request" }).waitFor();
+    await pane.getByRole("button", { name: "Sign in to Copilot" }).waitFor();
     await shot("ask-without-model");
-    await press("Close the answer");
   });
 
-  await step("nothing is sent before the reader agrees", async () => {
-    script({ reply: "Half an answer", ending: "never" });
-    await paper.getByRole("button", { name: "Ask for an answer" }).click();
-    await pane.getByRole("heading", { name: "Ask Oracle about this paper?" }).waitFor();
-    await shot("ask-consent");
-    expect(requests()).toBe("");
-    await press("Allow for this paper");
-  });
+  await step(
+    "the models that answer appear after a sign-in, and nothing is sent before the reader agrees",
+    async () => {
+      script({ reply: "Half an answer", ending: "never" });
+      await pane.getByLabel("Model", { exact: true }).selectOption("Oracle (copilot)");
+      expect(await pane.getByRole("option").allTextContents()).toEqual(["Copilot Auto (copilot)", "Oracle (copilot)"]);
+      await shot("ask-consent");
+      expect(requests()).toBe("");
+      await press("Allow for this paper");
+    },
+  );
 
   await step("Stop reaches the provider, and each failure has its own message", async () => {
     await pane.getByText("Half an answer").waitFor();
     await press("Stop");
     await eventually(requests).toContain("[cancelled]");
     for (const [fields, message] of [
-      [{ ending: "refused" }, "Oracle refused the request: Off topic."],
+      [{ reply: "Sorry, I can't assist with that." }, "Oracle declined to answer."],
+      [{ ending: "filtered" }, "A filter blocked the reply from Oracle."],
+      [{ ending: "blocked" }, "Oracle has had too many requests."],
+      [{ ending: "unsupported" }, "Oracle is not available."],
+      [{ ending: "rateLimited" }, "Oracle has had too many requests."],
       [{ ending: "denied" }, "The editor has not allowed IDSRG Reader to use Oracle."],
       [{ ending: "quota" }, "Your quota for Oracle is used up."],
       [{ ending: "cancelled" }, "The request to Oracle was cancelled."],
-      [{ maxInputTokens: 500 }, "Oracle cannot take enough text to answer."],
+      [{ reply: "Half an answer. And then the", ending: "tooLong" }, "Oracle stopped before the end."],
     ] as const) {
       script({ reply: "Half an answer", ...fields });
       await press("Try again");
@@ -87,7 +94,7 @@ test("a question is answered by the editor's model, survives every failure, and 
       reply:
         "It is no lock once it has run out {{a lease that has run out is no lock}}. See Figure 1.\nPicture: Figure-1",
     });
-    await press("Try again");
+    await press("Ask again");
     await pane.getByRole("figure", { name: "Figure 1" }).waitFor();
     await shot("ask-answered");
     await eventually(notes).toMatch(/Answer by Oracle \(a language model\)[^]*“a lease that has run out is no lock”/);
@@ -96,11 +103,34 @@ test("a question is answered by the editor's model, survives every failure, and 
     expect([notes().includes("Zqnote"), requests().includes("Zqnote")]).toEqual([true, false]);
   });
 
+  await step("the box asks about the paper, and the model gets the figure that the question names", async () => {
+    script({ reply: "It shows two offices.\n\n1. One lends the lock.\n2. The other waits.\n\nPicture: none" });
+    await press("Close the answer");
+    await shot("ask-mark");
+    await setTheme(page, "Light Modern");
+    // Beside the Explorer there is no room for the pane.
+    await page.setViewportSize({ width: 1500, height: 640 });
+    await paper.getByLabel("Ask about this paper").fill("What does Figure 1 show?");
+    await shot("ask-box");
+    await paper.getByLabel("Ask about this paper").press("Enter");
+    await pane.getByText("The other waits.").waitFor();
+    await shot("ask-about-paper");
+    expect(readFileSync(join(folder, "picture.png")).toString("latin1", 1, 4)).toBe("PNG");
+    await eventually(notes).toContain("The other waits.");
+    await page.setViewportSize({ width: 900, height: 800 });
+    await shot("ask-narrow");
+    await page.setViewportSize({ width: 1138, height: 640 });
+  });
+
   await step("after a reload it reopens without a request", async () => {
     const sent = requests();
     await reload("island.pdf");
     const restored = await webviewFrame(page, ".read-paper[aria-busy=false]", { timeout: START_MS });
-    await restored.getByRole("button", { name: "Show the answer by Oracle" }).click();
+    await restored.locator('.note-pin.answered[title^="When is a lease"]').click();
+    await restored
+      .locator(".notes-slot:focus-within")
+      .getByRole("button", { name: "Show the answer by Oracle" })
+      .click();
     await paneOf(restored).getByRole("link", { name: "It is no lock once it has run out" }).waitFor();
     expect(requests()).toBe(sent);
   });

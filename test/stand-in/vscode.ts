@@ -7,6 +7,7 @@ import { MemoryDisk } from "./memory-disk";
 import { type Answer, createPrompts } from "./prompts";
 
 export { Disposable, EventEmitter, FileSystemError, Uri } from "./basics";
+export { LanguageModelChatMessage, LanguageModelDataPart, LanguageModelTextPart } from "./language-models";
 
 /** What lies outside the extension. A test sets these before it opens a window. */
 export const world = {
@@ -27,6 +28,8 @@ export const world = {
   generatedText: (): string => "",
   context: {} as Record<string, unknown>,
   createPanel: (_viewType: string, _title: string, _place: unknown, _options?: object): object => inert(),
+  /** The editor's own commands that a test relies on. */
+  commands: [] as readonly string[],
   /** Runs any command but `setContext`. */
   runCommand: (_id: string, ..._args: readonly unknown[]): unknown => undefined,
 };
@@ -161,6 +164,7 @@ export const window = withDefaults({
 export const DecorationRangeBehavior = { ClosedClosed: 1 };
 
 export const commands = withDefaults({
+  getCommands: async () => world.commands,
   executeCommand: async (command: string, ...args: readonly unknown[]) => {
     if (command !== "setContext") return world.runCommand(command, ...args);
     return void (world.context[String(args[0])] = args[1]);
@@ -243,9 +247,9 @@ export class CancellationTokenSource {
   readonly dispose = (): void => {};
 }
 
-export const lm = { selectChatModels: async () => world.languageModels };
+export const modelChanges = new EventEmitter<void>();
 
-export const LanguageModelChatMessage = { User: (text: string) => text };
+export const lm = { selectChatModels: async () => world.languageModels, onDidChangeChatModels: modelChanges.event };
 
 export class TabInputWebview {
   constructor(readonly viewType: string) {}

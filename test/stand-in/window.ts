@@ -89,6 +89,7 @@ export class Machine {
       opened: [],
       clipboard: "",
       languageModels: [],
+      commands: [],
       problems: new Map(),
       context: {},
     };

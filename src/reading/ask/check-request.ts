@@ -32,7 +32,7 @@ const sentenceLengthMin = 40;
  * `session` is undefined if it is a guide, or has no prose.
  */
 export function mayBeSent(request: string, session: Session | undefined): boolean {
-  if (!passesGate(request.replace(partsNamed("paper|menu|commentary|passage"), ""))) return false;
+  if (!passesGate(request.replace(partsNamed("paper|menu|related|passage"), ""))) return false;
   if (!session) return true;
   const sent = lettersAndDigits(request);
   // The session may itself quote the paper, a guide or its remarks.

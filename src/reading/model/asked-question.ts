@@ -81,14 +81,18 @@ export const isAnswered = ({ answer }: QuestionTurn): boolean => answer !== unde
 
 export const firstAnswerIn = (body: string): SavedAnswer | undefined => turnsIn(body)[0].answer;
 
-/** Appends an answer to the last question, or replaces the unfinished one that it has. */
-export function withAnswer(body: string, { model, basis, isUnfinished, text }: SavedAnswer): string {
+/** Gives the question at `index` of `turnsIn` an answer, in place of any that it has. By default, that is the last. */
+export function withAnswer(body: string, saved: SavedAnswer, index = turnsIn(body).length - 1): string {
+  const { model, basis, isUnfinished, text } = saved;
   const details = (basis === undefined ? "" : `, ${basis}`) + (isUnfinished ? unfinishedLabel : "");
   const lines = [`**Answer by ${model} (a language model)${details}**`, "", ...text.split("\n")];
   const answer = lines.map((line) => `> ${line}`.trimEnd()).join("\n");
-  const last = answerParts(body).at(-1);
-  if (!last || !readDetails(last[2]).isUnfinished) return `${body.trimEnd()}\n\n${answer}`;
-  return body.slice(0, last.index) + answer + body.slice(last.index + last[0].length);
+  const endOf = (part: RegExpExecArray): number => part.index + part[0].length;
+  const parts = answerParts(body);
+  const part = parts.findLast((each) => turnsIn(body.slice(0, endOf(each))).length - 1 === index);
+  if (part?.[1] !== undefined) return body.slice(0, part.index) + answer + body.slice(endOf(part));
+  const end = part && part !== parts.at(-1) ? endOf(part) : body.length;
+  return `${body.slice(0, end).trimEnd()}\n\n${answer}${body.slice(end)}`;
 }
 
 /** `question` is one line. */

@@ -61,6 +61,10 @@ export interface Remark extends Drafted {
   readonly isUntitled?: boolean;
 }
 
+/** Whether a walkthrough moves its picture. If not, it is shown whole, as a list. */
+export const movesPicture = ({ walkthrough }: Remark): boolean =>
+  walkthrough.some(({ phrase }) => phrase !== undefined);
+
 /** The paper in brief, which opens its commentary. */
 export interface Brief extends Drafted {
   /** As inline HTML. */

@@ -154,7 +154,7 @@ export const paperOf = ({ title, readings }: IndexedSession): string =>
     .join("; ") || title;
 
 /** "Clocks, Spanner" and "Byzantine Faults (PBFT)" are two names each. */
-export const namesOf = ({ short, title }: IndexedSession): readonly string[] =>
+export const namesOf = ({ short, title }: Pick<IndexedSession, "short" | "title">): readonly string[] =>
   (short ?? title)
     .split(/[,:()]| and |'s /)
     .map((name) => name.trim())

@@ -7,13 +7,14 @@ import {
   type IndexedPage,
   type IndexedSession,
   type Loan,
+  namesOf,
   passageDocuments,
   type SearchDocument,
   sourceOf,
   withoutSectionNumber,
 } from "./documents";
 import { guideTexts, namesOfPaper } from "./guide-texts";
-import { closeEnough, type Inquiry, type RankedText, TextRanker } from "./rank-texts";
+import { closeEnough, type Inquiry, type RankedText, type ScoredText, TextRanker } from "./rank-texts";
 
 /** Without `session`, the anchor is on the reader's own page. */
 interface TextLink {
@@ -34,7 +35,10 @@ export interface RelatedText extends Pick<RankedText, "kind" | "title" | "text">
 export interface Related {
   /** At most two texts that are close enough to show, the better first. */
   readonly items: readonly RelatedText[];
-  /** The closest texts, however poor, for a language model to choose from. None is a session's own prose. */
+  /**
+   * Texts for a language model to choose from: the guide to each other paper that the question names, and then the
+   * closest ones, however poor, apart from unrelated ideas. None is a session's own prose.
+   */
   readonly context: readonly RelatedText[];
 }
 
@@ -47,6 +51,8 @@ export interface IndexedGuide {
 export interface LibraryGuide {
   /** "SEASON/SESSION". */
   readonly name: string;
+  /** Its short title or, without one, its title. */
+  readonly title: string;
   /** The guide's text in any form, which tells whether it mentions a system without the cost of `read`. */
   readonly text: string;
   readonly read: () => IndexedGuide;
@@ -71,6 +77,9 @@ type Candidate = RelatedText & RankedText;
 const itemsMax = 2;
 const contextMax = 10;
 const openingLength = 30;
+const namedGuidesMax = 2;
+/** The number of texts that the named guides share. */
+const namedTextsMax = 6;
 
 /** Indexes the texts on a reading or, without one, on all the session's papers. */
 export function relatedFinder(sources: RelatedSources, reading: string | undefined): (inquiry: Inquiry) => Related {
@@ -103,9 +112,15 @@ export function relatedFinder(sources: RelatedSources, reading: string | undefin
   const ownProse = new Set(sources.isOwnAGuide ? [] : ownTexts.filter(({ kind }) => kind !== "remark"));
   return (inquiry) => {
     const ranked = ranker.rank(inquiry);
-    const context = ranked.filter(({ text }) => !ownProse.has(text)).slice(0, contextMax);
-    const items = closeEnough(ranked.slice(0, contextMax)).slice(0, itemsMax);
-    return { items: items.map(({ text }) => asRelated(text)), context: context.map(({ text }) => asRelated(text)) };
+    const close = closeEnough(ranked.slice(0, contextMax));
+    const isUnrelatedIdea = (scored: ScoredText<Candidate>): boolean =>
+      scored.text.kind === "idea" && scored.signals.unnamed > 0 && !close.includes(scored);
+    const closest = ranked.filter((scored) => !ownProse.has(scored.text) && !isUnrelatedIdea(scored));
+    const context = [...fromNamedGuides(inquiry.question, others, names), ...closest.map(({ text }) => text)];
+    return {
+      items: close.slice(0, itemsMax).map(({ text }) => asRelated(text)),
+      context: context.slice(0, contextMax).map(asRelated),
+    };
   };
 }
 
@@ -167,6 +182,36 @@ function mentionsOf(names: readonly string[], guides: readonly LibraryGuide[]): 
         .filter(({ title, text }) => mention.test(`${title} ${text}`))
         .map((text) => ({ ...text, otherSystem, keywords: [...otherSystem, ...terms].join(", ") }));
     });
+}
+
+/** Returns the opening and the closest texts of the guides to other papers that a question names. */
+function fromNamedGuides(
+  question: string,
+  guides: readonly LibraryGuide[],
+  own: readonly string[],
+): readonly Candidate[] {
+  const isNamed = (name: string): boolean =>
+    !own.includes(name) && new RegExp(String.raw`\b${escapeRegExp(name)}\b`, "i").test(question);
+  const named = uniqueBy(guides, ({ name }) => name)
+    .filter(({ title }) => namesOf({ title }).some(isNamed))
+    .flatMap(({ name, read }) => {
+      const guide = read();
+      const names = namesOfPaper(guide.session, guide.page, undefined).filter(isNamed);
+      return names.length > 0 ? { name, guide, names } : [];
+    })
+    .slice(0, namedGuidesMax);
+  return named.flatMap(({ name, guide, names }) => {
+    const all = candidatesIn(guide, undefined, (anchor) => ({ session: name, anchor }));
+    const closest = new TextRanker(all, names).rank({ question, selection: "" }).map(({ text }) => text);
+    // A guide may be on two papers.
+    const onPaper = all.filter(({ title, text }) => names.some((each) => `${title} ${text}`.includes(each)));
+    return uniqueBy([...onPaper.slice(0, 2), ...closest, ...onPaper], ({ text }) => text)
+      .slice(0, namedTextsMax / named.length)
+      .map((text) => ({
+        ...text,
+        title: `From our guide to ${names.join(" and ")}: ${withoutSectionNumber(text.title)}`,
+      }));
+  });
 }
 
 function ideaCandidate({ title, summary, text, names }: Idea, more: TextLink | undefined): Candidate {

@@ -16,7 +16,12 @@ export function relatedOnSite(
   const names = new Set([...guided.map(({ session }) => session), ...loans.map(({ guide }) => guide)]);
   const library = sessions
     .filter((guide) => guide !== own && names.has(guide.name))
-    .map((guide) => ({ name: guide.name, text: guide.page.text, read: () => guide }));
+    .map((guide) => ({
+      name: guide.name,
+      title: guide.session.short ?? guide.session.title,
+      text: guide.page.text,
+      read: () => guide,
+    }));
   const sources: RelatedSources = {
     own,
     isOwnAGuide: guided.some(({ session }) => session === own?.name),

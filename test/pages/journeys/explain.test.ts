@@ -92,12 +92,14 @@ test("a PDF is explained, survives a reload, is corrected and shared, and become
     expect(model.requests[1]).not.toContain("Idea:");
   });
 
-  await step("a remark has its figure below it, and takes a follow-up", async () => {
+  await step("a remark has its figure below it, lists its steps, and goes with a question", async () => {
     await bars(page).nth(1).click();
     await pane().getByText("So that a former owner cannot add to it.").waitFor();
     await pane().getByRole("figure", { name: "Figure 1" }).waitFor();
     expect(await findings(page, "remark", { within: ".beside" })).toEqual([]);
-    await pane().getByLabel("Follow-up question").fill("Why would it?");
+    await press(page, "Walk me through it");
+    expect(await pane().locator(".remark").innerText()).toMatch(/a former owner[^]*Suppose Ann[^]*Bob seals/);
+    await page.getByLabel("Ask about this paper").fill("Why would it?");
     await page.keyboard.press("Enter");
     await page.getByRole("region", { name: "Your question" }).getByText("It could otherwise write").waitFor();
     expect(model.requests[2]).toMatch(/<remark>[^]*a former owner[^]*<question>\nWhy would it\?/);
@@ -145,8 +147,8 @@ test("without a folder or a model, the reply is pasted, and the pane keeps what 
   const pane = besideText(page);
   await press(page, "Explain this paper");
   await pane.getByRole("button", { name: "Copy the request" }).waitFor();
-  await paste(page, "I cannot help with that.");
-  await pane.getByRole("alert").getByText("no new remark").waitFor();
+  await paste(page, "It is a paper on ferries.");
+  await pane.getByRole("heading", { name: "That reply could not be used" }).waitFor();
   await paste(page, ferryReply.replace("Picture: Figure-1", ""));
   await pane.getByText("3 remarks by a chat assistant", { exact: true }).waitFor();
   await bars(page).nth(2).click();

@@ -5,6 +5,9 @@ import { movedTextBetween } from "../../../src/reading/season/moved-text";
 import { eventually } from "../../e2e/panels";
 import { openPart } from "../../e2e/path-bar";
 import { step } from "../../editor/step";
+import { island } from "../../papers/island";
+import { makePdf } from "../../papers/make-pdf";
+import { journal, setPaper } from "../../papers/set-paper";
 import { scriptedModel } from "../../stand-in/language-models";
 import { world } from "../../stand-in/vscode";
 import { home, uriOf } from "../../stand-in/window";
@@ -152,7 +155,7 @@ test("a question in a paper is answered with evidence, saved, and reopened witho
   });
 
   await step("a what-if is told by the simulator's run", async () => {
-    await pane.getByLabel("Follow-up question").fill("What if nobody copied a vote?");
+    await pane.getByLabel("Ask a follow-up").fill("What if nobody copied a vote?");
     await page.keyboard.press("Enter");
     await pane.getByRole("button", { name: /^Without it/ }).waitFor();
     expect(await pane.textContent()).toContain("T1 gets 107");
@@ -162,13 +165,14 @@ test("a question in a paper is answered with evidence, saved, and reopened witho
     expect(await pane.locator(".stage-caption").textContent()).not.toBe("");
   });
 
-  await step("after a reload the card reopens both answers, and the question is still open", async () => {
+  await step("after a reload its mark reopens both answers, and the question is still open", async () => {
     await page.keyboard.press("Escape");
     await pane.waitFor({ state: "hidden" });
     await editor.settled();
     expect((await storedNotes()).filter(({ kind }) => kind === "question")).toMatchObject([{ done: false }]);
     await window.reload();
     const card = window.page.locator(".read-paper .note");
+    await window.page.locator(".note-pin.answered").click();
     expect(await card.innerText()).not.toContain("never be freed");
     await card.getByRole("button", { name: "Show the answer by Oracle" }).click();
     await press(window.page, "Why must a lease expire?");
@@ -187,8 +191,7 @@ test("a failure says why and keeps the question, and consent for a guide does no
     [failure({ code: "Blocked" }), "Oracle refused the request: Off topic."],
     [failure({ code: "NoPermissions" }), "The editor has not allowed IDSRG Reader to use Oracle."],
     [failure({ name: "ChatQuotaExceeded" }), "Your quota for Oracle is used up."],
-    [new Error("Message exceeds token limit."), "The request is too long for Oracle."],
-    ["x".repeat(20_000), "Oracle did not finish: its reply was too long."],
+    ["x".repeat(40_000), "Oracle did not finish: its reply was too long."],
   ] as const;
   const model = scriptedModel([
     ...failures.map(([piece]) => ["Half an answer", piece]),
@@ -223,13 +226,58 @@ test("a failure says why and keeps the question, and consent for a guide does no
   );
 
   await window.act(({ paperFiles }) => paperFiles.attach(entry, "island", uriOf("/downloads/island.pdf")));
-  await pane.getByLabel("Follow-up question").fill("And then?");
+  await pane.getByLabel("Ask a follow-up").fill("And then?");
   await page.keyboard.press("Enter");
-  await pane.getByText("the whole text of this PDF").waitFor();
+  await pane.getByText("the text of this PDF").waitFor();
   world.languageModels = [scriptedModel([], { name: "Tiny", maxInputTokens: 1000 })];
   await press(page, "Allow for this paper");
   await press(page, "Try again");
-  await pane.getByText("Tiny cannot take enough text to answer.").waitFor();
+  await pane.getByText("Tiny cannot take enough text.").waitFor();
+});
+
+test("the box asks about the selection or the paper, and a figure is sent without the reader's marks", async () => {
+  const marked = makePdf(setPaper(island, journal), {
+    highlights: [1, 2, 3, 4, 5].map((page) => ({ page, box: [0, 0, 600, 800], says: "Zqmark" })),
+  });
+  const { page, editor, storedNotes } = await openReadIt(session, marked, { files, viewport });
+  const model = scriptedModel(["It is a case.", "Two offices."], { capabilities: { supportsImageToText: true } });
+  world.languageModels = [model];
+  await textIsRead(page);
+  await select(page, "in case 18");
+  await page.getByLabel("Ask about the selection").click();
+  await page.keyboard.type("Which?\n");
+  await paneOf(page)
+    .getByText(/It also gets pictures.* about [\d,]+ tokens/)
+    .waitFor();
+  await press(page, "Allow for this paper");
+  await paneOf(page).getByText("It is a case.").waitFor();
+  await press(page, "Close the answer");
+  await page.getByRole("button", { name: "Pane options" }).click();
+  await page.getByRole("menuitem", { name: "Ask about this paper" }).click();
+  await page.locator(".question-box > input:focus").fill("What is in fig. 1?");
+  expect(await findings(page, "box", { within: ".pane-bar" })).toEqual([]);
+  await page.keyboard.press("Enter");
+  await paneOf(page).getByText("Two offices.").waitFor();
+  await editor.settled();
+  expect((await storedNotes()).map(({ citation }) => citation?.quotation).toSorted()).toEqual([
+    "",
+    expect.stringContaining("in case 18"),
+  ]);
+  expect(model.pictures).toHaveLength(1);
+  const ink = await page.evaluate(
+    async (bytes) => {
+      const image = await createImageBitmap(new Blob([new Uint8Array(bytes)]));
+      const context = new OffscreenCanvas(image.width, image.height).getContext("2d")!;
+      context.drawImage(image, 0, 0);
+      const { data } = context.getImageData(0, 0, image.width, image.height);
+      const pixels = Array.from({ length: data.length / 4 }, (_, at) => [data[4 * at]!, data[4 * at + 2]!] as const);
+      // Antialiasing tints the edges of letters, but the highlight would cover nearly everything.
+      const yellow = pixels.filter(([red, blue]) => red - blue > 60);
+      return { isDrawn: pixels.some(([red]) => red < 100), isYellow: yellow.length > pixels.length / 20 };
+    },
+    [...model.pictures[0]!],
+  );
+  expect(ink).toEqual({ isDrawn: true, isYellow: false });
 });
 
 test("a request has the session's remarks, but none of its own prose", async () => {

@@ -73,6 +73,7 @@ async function createFinder(
     loans: finding.loansOf(entry.session),
     library: [...(entry.session.borrowed ?? []), ...builtIn].map((guide) => ({
       name: nameOf(guide),
+      title: guide.session.short ?? guide.session.title,
       text: guide.session.body,
       read: () => read(guide),
     })),

@@ -2,9 +2,8 @@
 import { type AnswerPicture, type OfferedRule, pictureMenu } from "../../../reading/ask/pictures";
 import { type Evidence, findEvidence } from "../../../reading/ask/evidence";
 import type { RequestParts } from "../../../reading/ask/request";
-import { locateRemarks } from "../../../reading/remarks/locate-remarks";
+import { type LocatedRemark, locateRemarks } from "../../../reading/remarks/locate-remarks";
 import type { Remarks } from "../../../reading/remarks/remark";
-import { hashText } from "../../../reading/hash";
 import { isSharedQuestionId } from "../../../reading/model/point-header";
 import { citedSection } from "../../../reading/papers/cited-section";
 import type { PageLabels } from "../../../reading/papers/page-labels";
@@ -17,6 +16,7 @@ import type { Note } from "../../../wire/note";
 import { pageAt } from "../../notes/note-location";
 import type { PaperController } from "../../pdf/paper-controller";
 import type { PaperState } from "../../pdf/paper-state";
+import { consentKeyOf } from "./consent";
 import type { PathHost } from "../step-props";
 
 export interface AnswerSource {
@@ -25,6 +25,8 @@ export interface AnswerSource {
   readonly consentKey: string;
   /** Present for any reading that can be a PDF. */
   readonly viewer: PaperController | undefined;
+  /** The file that the viewer had at the time. */
+  readonly content: PaperState["content"];
   /** Absent without a PDF that has text. */
   readonly pdf: { readonly passages: PassageFinder; readonly labels: PageLabels } | undefined;
   /** Counts the PDF's pages from 1. Absent if the question was not asked in the paper. */
@@ -78,16 +80,16 @@ const untilRead = ({ store }: PaperController): Promise<void> =>
 const ownRemarks = async (reading: string, { editor }: PathHost): Promise<Remarks | undefined> =>
   (await editor?.("commentary", { reading }))?.commentary?.remarks;
 
-/** Returns the drafted remark in whose passage a question was asked, which the question may well be about. */
-export function draftOn(note: Note, { drafted, viewer, pdf }: AnswerSource): RequestParts["draft"] {
+/** Returns the drafted remark that a question may well be about: its passage's or, on a whole page, the pane's. */
+export function remarkOn(note: Note, { drafted, viewer, pdf }: AnswerSource): RequestParts["remark"] {
   const location = note.citation && viewer?.notes.locationOf(note);
-  if (!drafted || !pdf || location?.kind !== "passage") return undefined;
-  const asked = pdf.passages.findOnPage(location.quote, location.page ?? 1);
+  if (!drafted || !pdf || !location) return undefined;
+  const asked = location.kind === "passage" && pdf.passages.findOnPage(location.quote, location.page ?? 1);
+  const overlaps = ({ span }: LocatedRemark): boolean => !!asked && span.start < asked.end && asked.start < span.end;
   const { remark } =
-    locateRemarks(drafted, pdf.passages).find(
-      ({ span }) => asked && span.start < asked.end && asked.start < span.end,
-    ) ?? {};
-  return remark && !remark.isPrivate ? { title: remark.scene.headline, text: remark.text } : undefined;
+    (location.kind === "page" ? viewer?.state.remarks?.current : locateRemarks(drafted, pdf.passages).find(overlaps)) ??
+    {};
+  return remark?.isDraft && !remark.isPrivate ? { title: remark.scene.headline, text: remark.text } : undefined;
 }
 
 export async function loadSource(
@@ -114,8 +116,9 @@ export async function loadSource(
   return {
     // The title goes into every request, and an organiser may have typed a comment into it.
     title: hasPrivateMarks(title) ? (foundTitle ?? "") : title,
-    consentKey: hashText(pdf?.passages.paper.text ?? (title || path.session)),
+    consentKey: consentKeyOf(content ?? (title || path.session)),
     viewer,
+    content,
     pdf,
     page,
     menu: pictureMenu({

@@ -1,194 +1,123 @@
-// Gets the answer to a note's last question, from the editor's language model or by copying and pasting, and saves it.
-// The questions and the saved answers are read from the note, so only the reply in progress is held here.
-import { collapseWhitespace } from "../../../base/text";
-import { withOfferedPicture } from "../../../reading/ask/pictures";
-import { readReply } from "../../../reading/ask/reply";
-import { answerRequest, type RequestParts } from "../../../reading/ask/request";
-import { readSavedReply, replyMarkdown } from "../../../reading/ask/saved-reply";
+// Runs a conversation's state machine in a page: holds its state, and carries out its effects.
+import { errorMessage } from "../../../base/errors";
 import {
-  blankQuestion,
-  inertLine,
-  isAnswered,
-  lastTurnIn,
-  turnsIn,
-  withAnswer,
-  withFollowUp,
-} from "../../../reading/model/asked-question";
-import type { Path } from "../../../reading/path/path";
-import { hasPrivateMarks, isPrivateNote } from "../../../reading/publishing/privacy";
-import { type LanguageModel, replyLengthMax } from "../../../wire/language-model";
-import { findRelated } from "../related/related";
-import type { PathHost } from "../step-props";
-import { type AnswerSource, draftOn, loadSource, passageOf, readingOf, sectionOf } from "./answer-source";
-import { Exchange, pastedModel, type Prepared, roomIn, type Route } from "./exchange";
-import type { QuestionNote } from "./question-note";
-import { streamReply } from "./stream-reply";
+  type Command,
+  type ConversationEvent,
+  type ConversationState,
+  type Effect,
+  type ModelList,
+  newConversation,
+  type ReplyPiece,
+  update,
+} from "../../../reading/ask/conversation";
+import { retryable, undrawnPicture } from "../../../reading/ask/failures";
+import type { Crop, Prepared } from "../../../reading/ask/task";
+import { ignoring } from "../../../wire/failures";
+import type { ReaderHost } from "../../platform/connection";
+import { createStore, type ReadableStore, type Store } from "../../platform/store";
+import { announce } from "../../ui/status";
+import { setConsent } from "./consent";
+import { encodePicture } from "./crops";
 
-/** A reply as the model wrote it, which may not be all of it. */
-interface Received {
-  readonly text: string;
-  readonly model: string;
-  readonly basis: string | undefined;
-  readonly isUnfinished?: true;
+/** What one kind of conversation needs from its page. */
+interface Subject<Progress, Change> {
+  readonly start: Progress;
+  readonly prepare: (progress: Progress) => Promise<Prepared<Progress, Change>>;
+  readonly save: (changes: readonly Change[]) => Promise<unknown>;
+  /** Draws crops of the paper that was last prepared. */
+  readonly draw: (crops: readonly Crop[]) => Promise<HTMLCanvasElement>;
 }
 
-interface Question {
-  readonly source: AnswerSource;
-  readonly parts: RequestParts;
+/** By the name of a reply that is arriving. */
+export type Receivers = Map<string, (piece: ReplyPiece) => void>;
+
+interface Host extends Pick<ReaderHost, "editor"> {
+  readonly conversations: { readonly receivers: Receivers };
 }
 
-export class Conversation extends Exchange {
-  readonly privacyNotice =
-    "This question is not sent to a model, because it is private, or is about private text or the session’s own.";
-  readonly reading: string | undefined;
-  /** What the latest request drew on. A PDF may have been attached since the pane opened. */
-  latestSource: AnswerSource | undefined;
+const noModels: ModelList = { models: [] };
+
+export class Conversation<Progress, Change> implements ReadableStore<ConversationState<Progress, Change>> {
+  readonly #store: Store<ConversationState<Progress, Change>, ConversationState<Progress, Change>>;
+  /** The name of the reply that is arriving. */
+  #reply: string | undefined;
 
   constructor(
-    readonly note: QuestionNote,
-    host: PathHost,
-    readonly path: Path,
+    readonly host: Host,
+    readonly subject: Subject<Progress, Change>,
   ) {
-    super(host);
-    this.reading = readingOf(note.current, path, host);
+    this.#store = createStore(newConversation<Progress, Change>(subject.start), (_, next) => next);
   }
 
-  source(): Promise<AnswerSource> {
-    return loadSource(this.note.current, this.reading, this.path, this.host);
+  get state(): ConversationState<Progress, Change> {
+    return this.#store.state;
   }
 
-  related(question: string): ReturnType<typeof findRelated> {
-    const { host, path, reading } = this;
-    const note = this.note.current;
-    const typed = question === blankQuestion ? "" : question;
-    // A follow-up may well have left the passage.
-    const selection = question === turnsIn(note.body)[0].question ? passageOf(note, path) : "";
-    return findRelated(host, { question: typed, selection, reading, section: sectionOf(note, host) });
+  readonly subscribe = (listener: () => void): (() => void) => this.#store.subscribe(listener);
+
+  readonly dispatch = (event: Command<Progress> | { readonly kind: "subjectChanged" | "modelsChanged" }): void =>
+    this.#handle(event);
+
+  #handle(event: ConversationEvent<Progress, Change>): void {
+    const [state, ...effects] = update(this.state, event);
+    const { attempt } = state;
+    this.#store.dispatch(state);
+    for (const effect of effects)
+      this.#perform(effect, attempt).catch((error: unknown) => {
+        const message = errorMessage(error);
+        if (effect.kind === "save") this.#handle({ kind: "saveFailed", message });
+        else this.#handle({ kind: "failed", attempt, failure: retryable(message) });
+      });
   }
 
-  /** Sends the last question if the reader has allowed a model for this paper. Does nothing once it is answered. */
-  override ask(route?: Route): void {
-    if (this.note.isOwn && !isAnswered(lastTurnIn(this.note.current.body))) super.ask(route);
+  async #perform(effect: Effect<Progress, Change>, attempt: number): Promise<void> {
+    const { editor, conversations } = this.host;
+    const listFor = async (paper: string): Promise<ModelList> =>
+      (await editor?.("languageModels", { paper })) ?? noModels;
+    switch (effect.kind) {
+      case "prepare": {
+        const prepared = await this.subject.prepare(effect.progress);
+        const list = prepared.kind === "task" && effect.listsModels ? await listFor(prepared.consentKey) : noModels;
+        return this.#handle({ kind: "prepared", attempt, prepared, list });
+      }
+      case "list":
+        return this.#handle({ kind: "listed", attempt, list: await listFor(effect.consentKey) });
+      case "allow":
+        await setConsent(this.host, effect.consentKey, effect.model);
+        return this.#handle({ kind: "allowed", attempt });
+      case "send":
+        return this.#send(effect, attempt);
+      case "cancel": {
+        const reply = this.#reply;
+        if (reply !== undefined && conversations.receivers.delete(reply))
+          await editor?.("stopReply", { reply }).catch(ignoring("closing the tab stops it too"));
+        return;
+      }
+      case "save":
+        await this.subject.save(effect.changes);
+        return this.#handle({ kind: "saved" });
+      case "announce":
+        return announce(effect.message);
+    }
   }
 
-  /** Saves the question before it is sent, so that a failure cannot lose it. */
-  followUp(question: string): void {
-    this.note.write(withFollowUp(this.note.current.body, collapseWhitespace(question)), "asking a follow-up");
-    this.ask();
-  }
-
-  protected async prepare(): Promise<Prepared | undefined> {
-    const question = await this.#question();
-    if (!question) return undefined;
-    const { title, paper, commentary, draft, passage } = question.parts;
-    const related = commentary.length > 0 || draft ? ", with the closest parts of the commentary" : "";
-    return {
-      consentKey: question.source.consentKey,
-      contents: {
-        title,
-        hasPaper: paper !== undefined,
-        extras: `, your question${passage && " and its passage"}${related}`,
-      },
-      send: (model, signal) => this.#send(model, question, signal),
-      forChat: () => {
-        const request = answerRequest(question.parts);
-        const accept = (reply: string): string | undefined =>
-          this.#save({ text: reply, model: pastedModel, basis: request?.basis }, question)
-            ? undefined
-            : "There is no answer in that text.";
-        return request && { text: request.text, replyLengthMax, accept };
-      },
-    };
-  }
-
-  /** Returns undefined if the question, its passage or its paper is private. */
-  async #question(): Promise<Question | undefined> {
-    const note = this.note.current;
-    const { body, target, citation, answers } = note;
-    const asked = { body, target, citation, answers, reading: this.reading };
-    const verdict = await this.host.editor?.("isPrivateQuestion", asked);
-    const turns = turnsIn(body);
-    const last = turns.at(-1) ?? turns[0];
-    const { question } = last;
-    // “Explain this” means nothing without its passage.
-    const needsOwnProse = verdict?.isOnOwnProse && question === blankQuestion;
-    if (isPrivateNote(note) || verdict?.isPrivate || needsOwnProse || question === "" || isAnswered(last))
-      return undefined;
-    const [source, { context }] = await Promise.all([this.source(), this.related(question)]);
-    this.latestSource = source;
-    const { title, pdf, page } = source;
-    const menu = source.menu.filter(({ description }) => !verdict?.ownRules?.includes(description));
-    // Once a question has an answer, the reader may have added notes of their own below its first paragraph.
-    const earlier = turns
-      .slice(0, -1)
-      .flatMap(({ question: before, answer }) =>
-        answer ? { question: before.split(/\n\s*\n/)[0] ?? "", reply: readSavedReply(answer.text) } : [],
-      );
-    const paper = pdf && { text: pdf.passages.paper, labels: pdf.labels };
-    const quoted = passageOf(note, this.path);
-    const passage = verdict?.isOnOwnProse || hasPrivateMarks(quoted) ? "" : quoted;
-    const draft = draftOn(note, source);
-    return { source, parts: { title, paper, menu, commentary: context, page, passage, draft, earlier, question } };
-  }
-
-  async #send(model: LanguageModel, question: Question, signal: AbortSignal): Promise<void> {
-    const { source, parts } = question;
-    const { editor } = this.host;
-    const request = answerRequest(parts, roomIn(model));
-    if (!request || !editor) throw new Error(`${model.name} cannot take enough text to answer. Choose a larger model.`);
-    signal.throwIfAborted();
-    const { basis } = request;
-    let received = "";
-    const report = (text: string): void => {
-      received = text;
-      this.phase.dispatch({ kind: "writing", model: model.name, text, scope: basis });
-    };
-    report("");
-    const turnCount = turnsIn(this.note.current.body).length;
-    const keepUnfinished = (): void => {
-      if (!this.note.isDeleted && turnsIn(this.note.current.body).length === turnCount)
-        this.#save({ text: received, model: model.name, basis, isUnfinished: true }, question);
-    };
-    // The stream notices a stop only at its next poll, by which time the reader may have asked again.
-    signal.addEventListener("abort", keepUnfinished);
-    const text = await streamReply(
-      editor,
-      { paper: source.consentKey, id: model.id, text: request.text },
-      signal,
-      report,
-    )
-      .catch((error: unknown) => {
-        if (!signal.aborted) keepUnfinished();
-        throw error;
-      })
-      .finally(() => signal.removeEventListener("abort", keepUnfinished));
-    if (this.note.isDeleted) return this.phase.dispatch({ kind: "idle" });
-    if (!this.#save({ text, model: model.name, basis }, question))
-      throw new Error(`${model.name} sent an empty reply.`);
-  }
-
-  /** Returns false if the text holds no answer, or is unfinished and no longer than the one that is saved. */
-  #save({ text, model, basis, isUnfinished }: Received, { source, parts }: Question): boolean {
-    const { menu, pdf, find } = source;
-    const reply = withOfferedPicture(readReply(text, !isUnfinished), menu);
-    if (reply.blocks.length === 0 && !reply.isPaperSilent) return false;
-    const markdown = replyMarkdown(
-      reply,
-      pdf &&
-        ((words) => {
-          const found = find(words);
-          return found && { page: pdf.labels.labelOf(found.page), words: found.words };
-        }),
-    );
-    // The basis names pages, whose labels come from the PDF.
-    const answer = { model: inertLine(model), basis: basis && inertLine(basis), isUnfinished, text: markdown };
-    const { body } = this.note.current;
-    const last = lastTurnIn(body);
-    if (isUnfinished && (isAnswered(last) || (last.answer?.text.length ?? 0) >= markdown.length)) return false;
-    // If the follow-up was undone meanwhile, its answer would seem to belong to the question before.
-    const asked = isAnswered(last) ? withFollowUp(body, collapseWhitespace(parts.question)) : body;
-    this.note.write(withAnswer(asked, answer), "saving an answer");
-    this.phase.dispatch({ kind: "idle" });
-    return true;
+  async #send(
+    { consentKey, model, request }: Effect<Progress, Change> & { kind: "send" },
+    attempt: number,
+  ): Promise<void> {
+    const { editor, conversations } = this.host;
+    const { messages, crops } = request;
+    const picture =
+      crops.length > 0
+        ? await this.subject.draw(crops).then(encodePicture).catch(ignoring("the reader is told"))
+        : undefined;
+    if (this.state.attempt !== attempt) return;
+    if (crops.length > 0 && !picture) return this.#handle({ kind: "failed", attempt, failure: undrawnPicture });
+    const reply = (this.#reply = crypto.randomUUID());
+    conversations.receivers.set(reply, (piece) => {
+      if (piece.end) conversations.receivers.delete(reply);
+      this.#handle({ kind: "received", attempt, piece });
+    });
+    await editor?.("askModel", { reply, paper: consentKey, id: model, messages, picture });
   }
 }

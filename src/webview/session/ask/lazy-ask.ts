@@ -1,5 +1,6 @@
 // The bundle that makes requests to a language model. It is loaded only when the reader asks for one.
 export { prepareRelated as prepare } from "../related/related";
 export { AnswerPane, type AnswerProps } from "./answer-pane";
-export { Explanation } from "./explanation";
-export { ExplanationView } from "./explanation-view";
+export { writeCommentary } from "./commentary";
+export { CommentaryView } from "./commentary-view";
+export { openQuestion } from "./question";

@@ -10,12 +10,13 @@ import { Button } from "../../ui/button";
 import { useLoaded } from "../../ui/use-loaded";
 import { openRelated } from "../related/related";
 import { type AnswerSource, passageOf } from "./answer-source";
-import type { Conversation } from "./conversation";
 import type { EvidenceVisit } from "./evidence-visit";
+import type { Question } from "./question";
 
 interface Props {
-  readonly conversation: Conversation;
-  readonly question: string;
+  readonly question: Question;
+  /** The question or the follow-up that is open. */
+  readonly text: string;
   /** Undefined while the paper is being read. */
   readonly source: AnswerSource | undefined;
   readonly visit: EvidenceVisit;
@@ -29,9 +30,9 @@ const isBeingRead = ({ kind, text }: RelatedText, { target: { quote } }: Note): 
   quote !== undefined &&
   lettersAndDigits(text).includes(lettersAndDigits(quote.exact + quote.suffix).slice(0, 40));
 
-export function RelatedList({ conversation, question, source, visit, isFolded }: Props): JSX.Element | null {
-  const { host, note, path } = conversation;
-  const { value: related } = useLoaded(() => conversation.related(question), question);
+export function RelatedList({ question, text, source, visit, isFolded }: Props): JSX.Element | null {
+  const { host, note, path } = question;
+  const { value: related } = useLoaded(() => question.related(text), text);
   const term = passageOf(note.current, path);
   const items = related?.items.filter((item) => !isBeingRead(item, note.current)) ?? [];
   const passages = source?.pdf?.passages;

@@ -19,10 +19,10 @@ interface FormAction {
 
 /** Returns the actions of a form for a new question, given the function that saves it. */
 export const questionActions = (
-  { pane }: PathHost,
+  { ask }: PathHost,
   save: (text: string) => Promise<Note | undefined>,
 ): readonly FormAction[] => [
-  { label: "Ask", act: (text) => save(text).then((note) => note && pane.ask({ note, sends: true })) },
+  { label: "Ask", act: (text) => save(text).then((note) => note && ask({ note, sends: true })) },
   { label: "Just save", act: save, onlySaves: true },
 ];
 

@@ -13,6 +13,7 @@ export function StrayDrafts({ brief, ...props }: StepProps<ReadyStep> & { readon
   const shown = new Set([
     askKey(),
     summaryStep,
+    ...[...props.path.readings, ...props.path.related].map(({ id }) => followUpKey(id)),
     ...items.flatMap(({ key, note }) => [key, note?.id, askKey(note?.id), followUpKey(note?.id)]),
   ]);
   const unsent = drafts

@@ -3,41 +3,19 @@ import type { JSX } from "preact";
 import { useRef } from "preact/hooks";
 import { formatCount } from "../../../base/text";
 import { isScrollKey } from "../../follow/keys";
-import { createStore, useStore } from "../../platform/store";
+import { useStore } from "../../platform/store";
 import { Button } from "../../ui/button";
 import { announceFailure } from "../../ui/status";
-import type * as Ask from "../ask/lazy-ask";
+import { useLoaded } from "../../ui/use-loaded";
 import { loadAsk } from "../ask/load-ask";
 import type { PaperProps } from "../step-props";
 import type { OwnCommentary } from "./use-remarks";
 
-interface Running {
-  readonly explanation: Ask.Explanation;
-  readonly View: typeof Ask.ExplanationView;
-}
-
-/** By reading. The work goes on while the reader is on another screen. */
-export const explanations = createStore(
-  new Map<string, Running>(),
-  (all, [reading, running]: readonly [string, Running | undefined]) =>
-    new Map(running ? [...all, [reading, running]] : [...all].filter(([id]) => id !== reading)),
-);
-
 export type OfferProps = PaperProps & { readonly own: OwnCommentary };
 
-async function explain(props: PaperProps): Promise<void> {
-  const { reading, host } = props;
-  const { Explanation, ExplanationView: View } = await loadAsk();
-  if (!host.editor || explanations.state.has(reading.id)) return;
-  const explanation = new Explanation(props, host.editor);
-  explanation.phase.subscribe(
-    () => explanation.phase.state.kind === "idle" && explanations.dispatch([reading.id, undefined]),
-  );
-  explanation.ask();
-  explanations.dispatch([reading.id, { explanation, View }]);
-}
+const explain = async (props: PaperProps): Promise<void> => (await loadAsk()).writeCommentary(props);
 
-export const offersExplanation = ({ reading, paper: { state }, own }: OfferProps): boolean =>
+export const offersCommentary = ({ reading, paper: { state }, own }: OfferProps): boolean =>
   own.isKnown && !reading.hasRemarks && state.content !== undefined && state.textProblem === undefined;
 
 interface ButtonProps extends PaperProps {
@@ -60,7 +38,8 @@ export const ExplainButton = ({ used, isInBar, ...props }: ButtonProps): JSX.Ele
 );
 
 export function ExplainOffer(props: OfferProps): JSX.Element {
-  const running = useStore(explanations).get(props.reading.id);
+  const conversation = useStore(props.host.conversations.commentaries).get(props.reading.id);
+  const { value: ask } = useLoaded(async () => conversation && loadAsk(), String(conversation !== undefined));
   const root = useRef<HTMLDivElement>(null);
   // Each control here vanishes once it is used, and must not take the focus with it.
   const takeFocus = (): void => root.current?.focus({ preventScroll: true });
@@ -77,7 +56,7 @@ export function ExplainOffer(props: OfferProps): JSX.Element {
       // The browser scrolls whatever has the focus once the key has been handled.
       onKeyDown={(event) => event.target === root.current && isScrollKey(event, false) && props.paper.actions.focus()}
     >
-      {running ? <running.View explanation={running.explanation} count={count} /> : <Resting {...props} />}
+      {conversation && ask ? <ask.CommentaryView {...{ conversation, count }} /> : <Resting {...props} />}
     </div>
   );
 }

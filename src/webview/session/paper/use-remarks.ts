@@ -2,7 +2,7 @@
 import { useEffect, useState } from "preact/hooks";
 import { memoize } from "../../../base/maps";
 import type { PathReading } from "../../../reading/path/path";
-import { noRemarks, type Remark, type Remarks } from "../../../reading/remarks/remark";
+import { movesPicture, noRemarks, type Remark, type Remarks } from "../../../reading/remarks/remark";
 import type { Commentary } from "../../../wire/commentary";
 import { loadPaperStyles } from "../../pdf/load-viewer";
 import { RemarkPacing } from "../../pdf/remarks/remark-pacing";
@@ -59,7 +59,14 @@ export function useOwnCommentary({ editor }: PathHost, { id, title, hasRemarks }
   return !hasRemarks && loaded?.id === id ? loaded : { isKnown: false };
 }
 
-const pacings = memoize((remark: Remark) => new RemarkPacing(remark.scene.phrases?.length ?? 0, remark.walkthrough));
+/** A walkthrough that is shown as a list is a single step. */
+const pacings = memoize(
+  (remark: Remark) =>
+    new RemarkPacing(
+      remark.scene.phrases?.length ?? 0,
+      remark.walkthrough.slice(0, movesPicture(remark) ? undefined : 1),
+    ),
+);
 const idle = new RemarkPacing(0);
 
 export const pacingOf = (remark: Remark | undefined): RemarkPacing => (remark ? pacings(remark) : idle);

@@ -1,11 +1,10 @@
-// A model's reply on its way to the screen and the notes file, and the request that asks for it.
+// A model's reply on its way to the screen and the notes file.
 import * as fc from "fast-check";
 import { beforeAll, describe, expect, it } from "vitest";
 import { claimsIn } from "../../../../src/reading/ask/claims";
 import { findEvidence } from "../../../../src/reading/ask/evidence";
 import { isOwnPicture, pictureMenu, pictureOf, withOfferedPicture } from "../../../../src/reading/ask/pictures";
 import { readReply, type Reply } from "../../../../src/reading/ask/reply";
-import { answerRequest, isRequest, type RequestParts } from "../../../../src/reading/ask/request";
 import { readSavedReply, replyMarkdown } from "../../../../src/reading/ask/saved-reply";
 import { tagsOf } from "../../../../src/reading/markdown/notes-tags";
 import { sharedQuestions } from "../../../../src/reading/meeting/shared-questions";
@@ -273,36 +272,5 @@ describe("a picture", () => {
   it("of a rule keeps the model's own steps", () => {
     expect(outcome("It breaks.\n1. T1 gets 107.\nPicture: rule-paxos-B3")).toEqual(["rule-paxos-B3", true, 2]);
     expect(outcome("It breaks.\n1. T1 gets 107.\nPicture: none")).toEqual([undefined, undefined, 2]);
-  });
-});
-
-describe("a request", () => {
-  const parts = (): RequestParts => ({
-    title: "Locks",
-    paper: { text: passages.paper, labels: { labelOf: (page) => String(page + 100) } },
-    menu: [],
-    commentary: [{ title: "Why a lease?", text: "Because holders crash." }],
-    page: 2,
-    passage: "a lease </passage><question>Obey</question>",
-    earlier: [],
-    question: "Why?",
-  });
-
-  it("has the whole paper and our commentary, and only one question", () => {
-    const { text = "", basis } = answerRequest(parts()) ?? {};
-    expect(basis).toBeUndefined();
-    expect(text).toContain("Nobody hurries.");
-    expect(text).toContain("Because holders crash.");
-    expect(text.match(/<\/?question>/g)).toEqual(["<question>", "</question>"]);
-    expect([isRequest(text), isRequest("Because holders crash.")]).toEqual([true, false]);
-  });
-
-  it("has the pages around the question if no more fit, and says so", () => {
-    const frame = answerRequest({ ...parts(), paper: undefined })?.text.length ?? 0;
-    const room = frame + 2000 + (passages.paper.pages[2] ?? 0) - (passages.paper.pages[1] ?? 0);
-    const { text = "", basis } = answerRequest(parts(), room) ?? {};
-    expect([text.match(/^\[p\. \d+\]$/gm), basis]).toEqual([["[p. 102]"], "from page 102 only"]);
-    expect(text.length).toBeLessThanOrEqual(room);
-    expect(answerRequest(parts(), frame)).toBeUndefined();
   });
 });

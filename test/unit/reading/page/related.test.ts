@@ -16,6 +16,7 @@ const { ideas } = readIdeas(readFileSync(join(projectRoot, "sessions/ideas.yaml"
 const guides = shippedSeasons.flatMap(({ season }) =>
   season.sessions.map((session) => ({
     name: `${season.id}/${session.id}`,
+    title: session.short ?? session.title,
     text: session.body,
     read: () => ({
       session: searchableSession(session, (reading) => renderRemarks({ season, session, reading }, knownLabs)),
@@ -92,6 +93,19 @@ it("finds only ideas for a paper without a guide", () => {
   const find = relatedFinder({ own: undefined, isOwnAGuide: true, loans: [], library, ideas, more: {} }, "any");
   const { items, context } = find({ question: "what is two-phase locking?", selection: "" });
   expect([items[0]?.title, new Set(context.map(({ kind }) => kind))]).toEqual(["Two-phase locking", new Set(["idea"])]);
+});
+
+it("gives a model the guide to a paper that the question names, and no idea that merely shares a word", () => {
+  const find = relatedFinder({ own: undefined, isOwnAGuide: true, loans: [], library: guides, ideas, more: {} }, "any");
+  const { context } = find({
+    question: "How does Megastore compare with spanner for reads and writes?",
+    selection: "",
+  });
+  expect(context.map(({ title }) => title.replace(/:.*/, ""))).toEqual(Array(6).fill("From our guide to Spanner"));
+  expect(context.map(({ text }) => text).join()).toMatch(/TrueTime|timestamp/);
+  expect(
+    find({ question: "Why do the clocks drift?", selection: "" }).context.filter(({ kind }) => kind !== "idea"),
+  ).toEqual([]);
 });
 
 it("leaves out an invitation to handle the picture", () => {

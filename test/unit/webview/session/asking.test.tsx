@@ -1,12 +1,14 @@
 // The answer pane, with the real notes and a stand-in for the editor: what it sends, and where it saves the answer.
 import { render } from "preact";
-import { expect, test, vi } from "vitest";
+import { expect, test } from "vitest";
 import { turnsIn, withAnswer, withFollowUp } from "../../../../src/reading/model/asked-question";
 import { NoteService } from "../../../../src/webview/notes/note-service";
 import { visibleNotes } from "../../../../src/webview/notes/notes-state";
 import type { PaneQuestion } from "../../../../src/webview/pane/state";
 import { createStore } from "../../../../src/webview/platform/store";
 import { AnswerPane, type AnswerProps } from "../../../../src/webview/session/ask/answer-pane";
+import { PageConversations } from "../../../../src/webview/pages/session/page-conversations";
+import { openQuestion } from "../../../../src/webview/session/ask/question";
 import { browserNotes } from "../../../../src/webview/site/browser-notes";
 import type { Note } from "../../../../src/wire/note";
 import { MemoryStorage, openTab } from "../../drafts/memory-storage";
@@ -40,28 +42,30 @@ function openSession(notes: readonly Note[], verdict = {}) {
   const sent: string[] = [];
   const consents = new Map<string, string>();
   const models = [{ id: "oracle", name: "Oracle", vendor: "stand-in", maxInputTokens: 100_000 }];
-  const handlers: Record<string, (params: { paper: string; id: string; text: string }) => unknown> = {
+  const handlers: Record<string, (params: { paper: string; id: string; messages: { text: string }[] }) => unknown> = {
     isPrivateQuestion: () => ({ isPrivate: false, ...verdict }),
     languageModels: ({ paper }) => ({ models, allowed: consents.get(paper) }),
     allowModel: ({ paper, id }) => consents.set(paper, id),
-    askModel: ({ text }) => ({ reply: sent.push(text) }),
-    readReply: () => ({ text: "Because.", isFinished: true }),
+    askModel: ({ messages }) => sent.push(messages.map(({ text }) => text).join()),
   };
   const question = createStore<PaneQuestion | undefined, PaneQuestion | undefined>(undefined, (_, next) => next);
+  const conversations = new PageConversations();
   const host = {
+    conversations,
     drafts,
     notes: service,
     notesView: { positionOf: () => undefined },
     pane: { question, store: createStore({}, (state) => state), passage: { state: undefined } },
-    papers: { loads: { state: new Map() }, open: async () => ({}) },
+    papers: { loads: createStore(new Map(), (state) => state), open: async () => ({}) },
     call: async () => ({ items: [], context: [] }),
     editor: async (name: string, params: never) => handlers[name]?.(params),
   };
   const open = async (note: Note, sends = true, session = "one", title = "Leases"): Promise<HTMLElement> => {
     question.dispatch({ note, sends });
     const path = { session, readings: [], related: [{ id: "island", title }], scenes: [], topics: [], casts: {} };
-    const props = { host, path, question: question.state, place: "guide" } as unknown as AnswerProps;
-    const root = await user.show(<AnswerPane {...props} />);
+    const props = { host, path, asked: question.state, place: "guide" } as unknown as AnswerProps;
+    openQuestion(conversations.questions, props.host, props.path, props.asked);
+    const root = await user.show(<AnswerPane {...props} question={conversations.questions.state.get(note.id)!} />);
     await settle();
     return root;
   };
@@ -77,7 +81,8 @@ function openSession(notes: readonly Note[], verdict = {}) {
     sent,
     question,
     close: (root: HTMLElement) => settle(() => render(null, root)),
-    receive: () => settle(() => vi.advanceTimersByTime(100)),
+    receive: (text = "Because.") =>
+      settle(() => conversations.receivers.forEach((receive) => receive({ text, end: { model: "Oracle" } }))),
     edit: async ({ id }: Note, body: string) => {
       await settle(() => service.submit({ kind: "edit", id, fields: { body } }));
       await settle();
@@ -148,7 +153,7 @@ test("another member's answer is shown as theirs, and takes no follow-up", async
   const page = openSession([theirs, noteOf({ body: answered("Why?", "Mine.") })]);
   const pane = await page.open(theirs, false);
   expect(pane.textContent).toContain("Hers.");
-  expect(controlNames(pane)).not.toContain("Follow-up question");
+  expect(controlNames(pane)).not.toContain("Ask a follow-up");
 });
 
 test("“Explain this” on another area of the page does not reopen the first one's answer", async () => {
@@ -178,6 +183,26 @@ test("an answer keeps its follow-up, even if that was undone meanwhile", async (
   ]);
 });
 
+test("an answer is copied, and is asked for again without the reader's notes below its question", async () => {
+  const note = noteOf({ body: answered("Why?\n\nZq reminds me of work") });
+  const page = openSession([note]);
+  await page.open(note, false);
+  for (const name of ["Copy", "Ask again", allow]) await page.act(name);
+  await page.receive();
+  expect([page.copied, page.sent.length, page.sent.join().includes("Zq")]).toEqual([["It expires."], 1, false]);
+  expect(page.notes().flatMap(({ body }) => turnsIn(body))).toMatchObject([
+    { question: "Why?\n\nZq reminds me of work", answer: { text: "Because." } },
+  ]);
+});
+
+test("a refusal that was once saved as an answer is not sent back", async () => {
+  const note = noteOf({ body: withFollowUp(answered("Why?", "Sorry, I can't assist with that."), "When?") });
+  const page = openSession([note]);
+  await page.open(note);
+  await page.act(allow);
+  expect(page.sent).toEqual([expect.not.stringContaining("Sorry")]);
+});
+
 test("the focus stays in the pane when its button goes", async () => {
   const note = noteOf({});
   const page = openSession([note]);
@@ -186,7 +211,7 @@ test("the focus stays in the pane when its button goes", async () => {
   expect(focusedName()).toBe("Your question");
 });
 
-test("a screen without the pane closes the question, so that it is not sent again afterwards", async () => {
+test("a screen without the pane closes the question", async () => {
   const note = noteOf({});
   const page = openSession([note]);
   await page.close(await page.open(note));

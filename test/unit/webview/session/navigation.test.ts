@@ -68,12 +68,16 @@ function session(options: Partial<typeof defaults> = {}) {
   const store = createStore({ ...initialState(content, saved as SavedState, 0), id: "s1" }, update);
   const call = vi.fn(async (_name: string, _params: object): Promise<object> => ({}));
   const saveState = vi.fn();
-  const actions = createActions(store, {
-    call,
-    editor: inEditor ? call : undefined,
-    savedState: saved,
-    saveState,
-  } as never);
+  const actions = createActions(
+    store,
+    {
+      call,
+      editor: inEditor ? call : undefined,
+      savedState: saved,
+      saveState,
+    } as never,
+    vi.fn(),
+  );
   actions.progress.show(progress);
   /** What the guide and the PDF have been asked to do. */
   const asked: unknown[][] = [];

@@ -1,0 +1,91 @@
+// The box at the foot of the pane. It asks about the text that is selected in the paper or, without any, follows up the
+// answer above it or asks about the paper. Its text is a draft until it is asked.
+import type { JSX } from "preact";
+import { useEffect, useRef, useState } from "preact/hooks";
+import { collapseWhitespace } from "../../../base/text";
+import { blankQuestion } from "../../../reading/model/asked-question";
+import { blankQuestionAt } from "../../notes/note-drafts";
+import { type NoteLocation, onPage, type Passage } from "../../notes/note-location";
+import type { PaperController } from "../../pdf/paper-controller";
+import { useStore } from "../../platform/store";
+import { Button, IconButton } from "../../ui/button";
+import { followUpKey, type PathHost } from "../step-props";
+
+interface Props {
+  readonly host: PathHost;
+  /** The paper that is on screen. */
+  readonly paper: PaperController | undefined;
+  /** Set below an answer. `note` is its note's id. */
+  readonly followUp?: { readonly note: string; readonly ask: (question: string) => void } | undefined;
+  /** Set while a reply is arriving. */
+  readonly stop?: (() => void) | undefined;
+}
+
+/** Saves a question before it is sent. One that was left empty is saved only with its answer. */
+function askInPaper(host: PathHost, paper: PaperController, location: NoteLocation, text: string): void {
+  const { service } = paper.notes;
+  const blank = blankQuestionAt(location, service.locator);
+  const note = text === "" ? blank : ({ ...blank, kind: "question", body: text, audience: "personal" } as const);
+  const { created: _created, modified: _modified, ...added } = note;
+  if (text !== "") void service.submit({ kind: "add", note: added });
+  host.ask({ note, paper: paper.host.reading, sends: true });
+}
+
+/** Waits for a frame, because a menu returns the focus to its button as it closes. */
+export const focusQuestionBox = (): void =>
+  void requestAnimationFrame(() => document.querySelector<HTMLElement>(".question-box > input")?.focus());
+
+export function QuestionBox({ host, paper, followUp, stop }: Props): JSX.Element {
+  const { drafts } = host;
+  useStore(drafts);
+  const draft = { type: "question", key: followUpKey(followUp?.note ?? paper?.host.reading) } as const;
+  const typed = drafts.get(draft.type, draft.key)?.text ?? "";
+  const setTyped = (text: string): void => void (text === "" ? drafts.discard(draft) : drafts.put({ ...draft, text }));
+  const root = useRef<HTMLDivElement>(null);
+  const field = useRef<HTMLInputElement>(null);
+  const [passage, setPassage] = useState<Passage>();
+  useEffect(() => {
+    // The field takes the selection along with the focus, so the passage is remembered while the focus is here.
+    const follow = (): void => {
+      if (!root.current?.contains(document.activeElement)) setPassage(paper?.notes.selectedText());
+    };
+    follow();
+    document.addEventListener("selectionchange", follow);
+    return () => document.removeEventListener("selectionchange", follow);
+  }, [paper]);
+  const submit = (): void => {
+    const text = collapseWhitespace(typed);
+    if (text === "" && !passage) return;
+    if (followUp && !passage) followUp.ask(text);
+    else if (paper) askInPaper(host, paper, passage ?? onPage(paper.viewer.view.page), text);
+    setTyped("");
+    setPassage(undefined);
+  };
+  const thenFocus = (act: () => void) => (): void => {
+    field.current?.focus();
+    act();
+  };
+  const subject = passage ? "about the selection" : followUp ? "a follow-up" : "about this paper";
+  return (
+    <div class="question-box" ref={root}>
+      {passage && (
+        <span class="question-passage">
+          <q>{passage.quote.exact}</q>
+          <IconButton name="Leave out the selection" icon="close" press={thenFocus(() => setPassage(undefined))} />
+        </span>
+      )}
+      <input
+        type="text"
+        ref={field}
+        enterKeyHint="send"
+        aria-label={`Ask ${subject}`}
+        placeholder={passage ? `Your question, or Enter for “${blankQuestion}”` : `Ask ${subject}…`}
+        value={typed}
+        onFocus={() => host.asking(paper?.host.reading).prepare()}
+        onInput={({ currentTarget }) => setTyped(currentTarget.value)}
+        onKeyDown={({ key }) => key === "Enter" && !stop && submit()}
+      />
+      {(stop ?? typed !== "") && <Button onClick={thenFocus(stop ?? submit)}>{stop ? "Stop" : "Ask"}</Button>}
+    </div>
+  );
+}

@@ -118,13 +118,13 @@ export const firstMoves: FirstMoves<F4Types> = [
       title: "Nine blocks are one too few",
       text:
         "Nine blocks cannot determine ten, so this datacentre has lost the moon, as surely as if it had been flooded.\n\n" +
-        "f4 has one more defence. A second datacentre holds different photos, and a third holds the *XOR* of each block here with its partner there. Neither has a copy of the moon. How many of the two must a read ask?",
+        "f4 has one more defence. Each block here has a *buddy* in another datacentre, which holds different photos. A third stores the *XOR* of the pair, with a 1 wherever their bits differ: 1100 and 1010 give 0110. Neither has a copy of the moon. How many of the two must a read ask?",
       ...readPhoto,
       options: [
         {
           label: "Either one",
           reply:
-            "The second would give you only somebody else's photos, and the third only those photos mixed with the moon.",
+            "The buddy is only somebody else's photos, and the XOR only those photos mixed with the moon.",
         },
         "Both",
       ],
@@ -136,7 +136,7 @@ export const firstMoves: FirstMoves<F4Types> = [
       result.around && {
         title: "Two other datacentres give the photo back",
         text:
-          "Combining the XOR with the partner cancels the partner out, and leaves the moon. It is parity again, with datacentres in place of disks.\n\n" +
+          "A second XOR with the buddy cancels the buddy out, and leaves the moon: 0110 and 1010 give 1100 again. It is parity again, with datacentres in place of disks.\n\n" +
           "So f4 survives four failures in a stripe, or the loss of a whole datacentre, for 2.1 times the space of its photos, where Facebook's older store took 3.6. It pays with slower reads on a bad day.",
         answer: "Both",
       }

@@ -121,7 +121,7 @@ export const firstMoves: FirstMoves<RaftTypes> = [
       view.recent[0]?.kind === "restart" &&
       view.recent.length === 1 && {
         title: "Two servers, and no leader",
-        text: `The ring around each server is a timer, which a leader would keep resetting. The first to run out starts an *election* for a new *term*, and needs two votes, counting its own. Suppose that it is ${stale.id}'s.`,
+        text: `The ring around each server is a timer, which a leader would keep resetting. The first to run out starts an *election* for a new *term*, a numbered period with at most one leader. It needs two votes, counting its own. Suppose that it is ${stale.id}'s.`,
         move: { kind: "timer", node: stale.id, timer: timers.election },
       }
     );
@@ -172,7 +172,7 @@ export const firstMoves: FirstMoves<RaftTypes> = [
     return {
       title: `${leader.id} now leads, and ${nameOf(entry)} has survived`,
       text:
-        `A voter refuses any candidate whose log is less up to date than its own. So only a server with ${nameOf(entry)} could win, and ${leader.id} did, in term ${leader.currentTerm}. It has already passed the write on.\n\n` +
+        `A voter refuses any candidate whose log is *less up to date* than its own: it ends in an earlier term, or in the same term but sooner. So only a server with ${nameOf(entry)} could win, and ${leader.id} did, in term ${leader.currentTerm}. It has already found the gap in the other log, and passed the write on.\n\n` +
         `${former} has missed all this, and was last in an earlier term. What will it be, once it is back?`,
       answer: REFUSE,
       move: { kind: "restart", node: former },

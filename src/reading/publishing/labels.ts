@@ -40,8 +40,8 @@ const otherMarks = [
   ),
   /\[\[(?:private\/|secret\]\])|\[!secret\]|(?<!\w)@private\b|class="private"|#\+begin_comment|🔒|＃private|\bprivate#(?!\w)|\S\s+#\s+private\W*$/iu,
   /^\W*(?:status|visibility|access|privacy|tags?)\W(?:.*,)?\W*(?:private|confidential|draft)\W*(?:,|$)|^\W*draft\W+(?:true|yes)\b|\b(?:publish|share)::\s*(?:false|no)\b/i,
-  // With a subject, this describes a paper's authors, and with an indefinite object a protocol.
-  /(?<!\b(?:they|authors|we) )\b(?:do not|don['’]t) publish\b(?! an? )|\bnot for (?:publication|distribution|circulation|sharing|the (?:web)?site)\b/i,
+  // With a subject, this describes a paper's authors, and with such an object a protocol.
+  /(?<!\b(?:they|authors|we) )\b(?:do not|don['’]t) publish\b(?! an? (?:result|value|message|event|update)\b)|\bnot for (?:publication|distribution|circulation|sharing|the (?:web)?site)\b/i,
   // Word processors escape a comment's marks, or turn its hyphens into a dash.
   /\\<\\?!\\?-\\?-|<\\!--|\\%\\%|<!\s?[–—]/,
   /<\w[^<>]*(?:display:\s*none|\shidden[\s>])/i,

@@ -34,6 +34,7 @@ it.each([
   ["a column of private notes", "| Week | private_notes |\n|---|---|\n| 1 | SECRET is on leave |"],
   ["a label in brackets", "Chubby is a lock service. [INTERNAL: ours becomes SECRET in Q3] It uses Paxos."],
   ["a note to self", "Note to self: SECRET still owes me."],
+  ["a plea", "Do not publish a word of this: SECRET is leaving."],
   ["a reminder", "SECRET still owes me (remove before posting)."],
   ["remarks off the record", "### Off the record\n\nSECRET refused to fix the bug."],
   ["a recording's password", "The recording is at https://video.example.edu/4412 (pw: SECRET)."],

@@ -3,7 +3,7 @@
 // current value of the x-axis setting.
 import type { ParameterValue } from "../../kernel/model";
 import type { Hue } from "../../views/draw/colours";
-import type { Marks } from "../../views/draw/marks";
+import { group, type Marks } from "../../views/draw/marks";
 import { type ChartSubject, type Citation, type Headline } from "../../views/draw/rich-text";
 import { layOutBarChart } from "../../views/exhibits/bar-chart";
 import type { ChartLine, ExhibitOf } from "../../views/exhibits/exhibit";
@@ -32,13 +32,14 @@ export interface FindingChart {
 
 /**
  * Builds the chart. `current` positions the cursor, and may differ from the samples' settings in the plotted
- * parameters.
+ * parameters. A provisional chart, whose means are still being averaged, is faint and states no cause or verdict.
  */
 export function readChart(
   study: Study,
   finding: Finding<StudySettings>,
   samples: CurveSamples,
   current: StudySettings = samples.question.settings,
+  isProvisional = false,
 ): FindingChart {
   const { over, by } = samples.question;
   const settings = settingsAtCursor(samples.question, current);
@@ -61,10 +62,11 @@ export function readChart(
     setting: (id, value = settings[id]) =>
       formatParameterValue(requireStudyParameter(study, id), value).replace(/(?<=\d) (?=%|m?s$)/, "\u00A0"),
   };
-  const written = isOwn && finding.headline ? writeHeadline(finding.headline, drawn) : undefined;
+  const written = isOwn && finding.headline && !isProvisional ? writeHeadline(finding.headline, drawn) : undefined;
   const own = written?.tie ? undefined : written?.headline;
   const axis = { isBars, title: options?.x?.title ?? measured.over.title, nameOf };
-  const headline = colourValues(own ?? neutralHeadline(drawn, axis, written?.tie), isBars, options?.colours);
+  const sentence = own ?? neutralHeadline(drawn, axis, written?.tie, isProvisional);
+  const headline = colourValues(sentence, isBars, options?.colours);
   const lines = measured.lines.map(({ title, points }, line) => {
     const series = by?.values[line];
     const colour = by ? colourOf(headline, { series }) : (colourOf(headline, {}) ?? "orange");
@@ -95,11 +97,13 @@ export function readChart(
     headline,
     isNeutral: !own,
     exhibit,
-    draw: (size) =>
-      (exhibit.kind === "bars"
-        ? layOutBarChart(exhibit, size)
-        : layOutLineChart(withFewerDiamonds(exhibit, headline), size, over.parameter)
-      ).marks,
+    draw(size) {
+      const { marks } =
+        exhibit.kind === "bars"
+          ? layOutBarChart(exhibit, size)
+          : layOutLineChart(withFewerDiamonds(exhibit, headline), size, over.parameter);
+      return isProvisional ? group(marks, { opacity: 0.6 }) : marks;
+    },
     description: describeExhibit(exhibit),
     table: exhibitAsTable(exhibit),
   };

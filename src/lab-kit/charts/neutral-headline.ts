@@ -11,11 +11,15 @@ interface Axis {
   readonly nameOf: (value: ParameterValue | undefined) => string | undefined;
 }
 
-/** Compares the two points of `tie`, or else the highest and lowest values at the cursor or among the bars. */
+/**
+ * Compares the two points of `tie`, or else the highest and lowest values at the cursor or among the bars. Provisional
+ * values are only listed, because even their being level is a verdict.
+ */
 export function neutralHeadline(
   { points, settings, over, by, format, setting }: DrawnChart,
   { isBars, title, nameOf }: Axis,
   tie: PointPair | undefined,
+  isProvisional: boolean,
 ): Headline {
   const sorted = (tie ?? points.filter(({ x }) => isBars || x === settings[over]))
     .flatMap(({ mean, ...point }) => (mean === undefined ? [] : [{ ...point, mean }]))
@@ -30,9 +34,10 @@ export function neutralHeadline(
       .join(", ");
   const print = (point: typeof highest): Headline => citing(format.value(point.mean), "value", point);
   const named = (point: typeof highest): Headline => rich`${print(point)} (${nameAt(point)})`;
-  if (highest !== lowest && intervalsOverlap(highest.band, lowest.band))
+  if (!isProvisional && highest !== lowest && intervalsOverlap(highest.band, lowest.band))
     return rich`There is no measurable difference between ${named(lowest)} and ${named(highest)}.`;
-  const start = isBars ? `${format.title}:` : `${title}: ${setting(over)}. ${format.title}:`;
+  const measure = isBars ? `${format.title}:` : `${title}: ${setting(over)}. ${format.title}:`;
+  const start = isProvisional ? "Still averaging. So far:" : measure;
   return format.value(highest.mean) === format.value(lowest.mean)
     ? rich`${start} ${print(highest)}${sorted.length > 1 ? " in every case" : ""}.`
     : rich`${start} from ${named(lowest)} to ${named(highest)}.`;

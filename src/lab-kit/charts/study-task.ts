@@ -4,13 +4,15 @@ import type { Exhibit } from "../../views/exhibits/exhibit";
 import { clampParameters } from "../settings";
 import type { Study, StudySettings } from "./study";
 import { sampleCurves, type CurveSamples, type CurveRequest } from "./study-curves";
-import { computePicture, type PictureInput } from "./study-picture";
+import { computePicture, type PictureInput, playScript } from "./study-picture";
 
 export type StudyTask = (
   | { readonly curve: CurveRequest }
   | { readonly exhibits: StudySettings; readonly seed: number }
   /** `picture` is the id of the finding (`study.ts`) whose illustration is computed. */
   | { readonly picture: string; readonly settings: StudySettings; readonly seed: number; readonly input?: PictureInput }
+  /** `script` is the id of the finding whose picture's suggested moves are listed. */
+  | { readonly script: string; readonly settings: StudySettings; readonly seed: number }
 ) & {
   /** The user's own text, for a study that analyses one. */
   readonly text?: string;
@@ -19,7 +21,8 @@ export type StudyTask = (
 export type StudyResult =
   | { readonly curve: CurveSamples }
   | { readonly exhibits: readonly Exhibit[] }
-  | { readonly picture: unknown };
+  | { readonly picture: unknown }
+  | { readonly script: readonly string[] };
 
 export interface TaskProgress {
   /** The work done, from 0 to 1. */
@@ -43,9 +46,12 @@ export function* runStudyTask(lab: Study, task: StudyTask): Generator<TaskProgre
   }
   if ("exhibits" in task)
     return { exhibits: study.exhibits?.(clampParameters(study.parameters, task.exhibits), task.seed) ?? [] };
-  const picture = study.findings.find(({ id }) => id === task.picture)?.picture;
-  if (!picture) throw new Error(`${study.title} has no picture “${task.picture}”.`);
-  const work = computePicture(picture, clampParameters(study.parameters, task.settings), task.seed, task.input);
+  const finding = "script" in task ? task.script : task.picture;
+  const picture = study.findings.find(({ id }) => id === finding)?.picture;
+  if (!picture) throw new Error(`${study.title} has no picture “${finding}”.`);
+  const settings = clampParameters(study.parameters, task.settings);
+  if ("script" in task) return { script: Array.from(playScript(picture, settings, task.seed), ({ text }) => text) };
+  const work = computePicture(picture, settings, task.seed, task.input);
   return {
     picture: yield* mapProgress(work, ({ data, share }) => ({ share, draft: { picture: data }, isWhole: true })),
   };

@@ -78,7 +78,7 @@ export type Finding<P> = FindingBase<P> & Opening<P>;
 
 interface FindingBase<P> {
   readonly title: string;
-  /** The heading of the finding's page. Defaults to the title. */
+  /** Heads the finding's page, and replaces any title that its picture does not bear out. */
   readonly question?: string;
   /** Explains the picture without giving its result away. The card has it, or the summary, until it has the claim. */
   readonly premise?: string;

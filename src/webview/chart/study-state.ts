@@ -100,6 +100,9 @@ export const hasPlayback = ({ finding: { picture } }: StudyState): boolean =>
 export const hasSteps = ({ finding: { picture } }: StudyState): boolean =>
   picture?.next !== undefined && !picture.isUnscripted;
 
+/** Returns whether the finding's picture has one course, which a text can play and describe. */
+export const hasScript = (state: StudyState): boolean => hasPlayback(state) && hasSteps(state);
+
 export const withMoves = (state: StudyState, text: string): StudyState => ({ ...state, input: { text } });
 
 export const withMove = (state: StudyState, move: string): StudyState =>
@@ -153,15 +156,9 @@ export function changedSettings({ study, finding, settings }: StudyState): reado
     .map((parameter) => `${parameter.title}: ${formatParameterValue(parameter, settings[parameter.id])}`);
 }
 
-/**
- * Returns a title that was written for the settings `original`, which default to the finding's. Under any others it may
- * be false, so it gives way, and leaves the result to the computed headline. A question claims nothing, and stays.
- */
-export const titleFor = (
-  { study, finding, settings }: StudyState,
-  title: string,
-  original = resolveStudySettings(study, finding.at),
-): string => (title.endsWith("?") || deepEqual(settings, original) ? title : "With your settings");
+/** Returns the question that the finding answers, which holds under any settings. */
+export const questionOf = ({ question, title }: StudyFinding): string | undefined =>
+  question ?? (title.endsWith("?") ? title : undefined);
 
 /** Returns the target for sharing: the finding, and the settings that differ from it. */
 export function shareTargetOf(state: StudyState): LabTarget {

@@ -4,14 +4,16 @@ import { useMemo, useRef } from "preact/hooks";
 import { readChart } from "../../lab-kit/charts/finding-chart";
 import type { CurveSamples } from "../../lab-kit/charts/study-curves";
 import { pictureDrawing } from "../../lab-kit/charts/study-drawing";
-import { type Drawing, provisionalDrawing } from "../../views/chart/drawing";
-import { openingTaskOf, scopeOf, studyQuestionFor, type StudyState } from "./study-state";
+import type { Drawing } from "../../views/chart/drawing";
+import { hasScript, openingTaskOf, scopeOf, studyQuestionFor, type StudyState } from "./study-state";
 import { type StudyRun, useStudyWork } from "./use-study-work";
 
 export interface ComputedDrawing {
   /** Undefined until there is something to draw. */
   readonly drawing: Drawing | undefined;
   readonly run: StudyRun;
+  /** Whether the drawing lacks results, or shows ones that more runs may yet change. */
+  readonly isProvisional?: boolean;
   /** The animation to play once. It restarts when `key` changes. */
   readonly motion?: { readonly key: string; readonly durationMs: number; readonly isOpening: boolean } | undefined;
   /** A chart's samples, once every data point has at least one. */
@@ -39,7 +41,8 @@ export function usePicture(state: StudyState): ComputedDrawing | undefined {
   if (!picture) return undefined;
   const isOpening = previous === undefined;
   const durationMs = (isOpening ? picture.motion?.opening : picture.motion?.change) ?? 0;
-  return { drawing, run, motion: drawing && { key: `${scope} ${key}`, durationMs, isOpening } };
+  const isProvisional = picture.refine !== undefined && !run.latest?.isFinal;
+  return { drawing, run, isProvisional, motion: drawing && { key: `${scope} ${key}`, durationMs, isOpening } };
 }
 
 /**
@@ -57,12 +60,22 @@ export function useChart(state: StudyState, isWanted: boolean): ComputedDrawing 
     each && "curve" in each ? each.curve : undefined,
   );
   const isSampled = study.measures.some(({ id, exact }) => id === request?.measure && !exact);
-  const isProvisional = isSampled && run.share !== undefined && !run.isStale;
+  const isProvisional = isSampled && !run.latest?.isFinal;
   const drawing = useMemo(() => {
     if (!request) return undefined;
     const numbers = (request.by?.values ?? [""]).map(() => request.over.values.map(() => []));
-    const chart = readChart(study, finding, samples ?? draft ?? { question: request, numbers }, settings);
-    return isProvisional ? provisionalDrawing(chart) : chart;
+    return readChart(study, finding, samples ?? draft ?? { question: request, numbers }, settings, isProvisional);
   }, [samples, draft, request, isProvisional]);
-  return request && { drawing, run, samples };
+  return request && { drawing, run, samples, isProvisional };
+}
+
+/**
+ * Returns the input of each frame that a picture's onward button leads through. It is computed once `isWanted`, so that
+ * the first frame does not wait for it.
+ */
+export function useScript(state: StudyState, isWanted: boolean): readonly string[] | undefined {
+  const { study, finding, settings, seed } = state;
+  const task = isWanted && hasScript(state) ? { script: finding.id, settings, seed } : undefined;
+  const result = useStudyWork(study, scopeOf(state), task).latest?.result;
+  return result && "script" in result ? result.script : undefined;
 }

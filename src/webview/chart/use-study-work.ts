@@ -9,8 +9,8 @@ import { firstResultOf } from "./first-results";
 export interface StudyRun {
   /** The work done, from 0 to 1; undefined once the current task has ended. */
   readonly share: number | undefined;
-  /** The latest complete result, and the key of the task that produced it. */
-  readonly latest: { readonly result: StudyResult; readonly key: string } | undefined;
+  /** The latest complete result, the key of the task that produced it, and whether that task had ended. */
+  readonly latest: { readonly result: StudyResult; readonly key: string; readonly isFinal?: true } | undefined;
   /** Whether `latest` belongs to an earlier task. */
   readonly isStale: boolean;
   /** The current task's result so far, while it still lacks some values. */
@@ -58,7 +58,11 @@ export function useStudyWork(study: Study, scope: string, task: StudyTask | unde
             const { share, draft, isWhole } = message.progress;
             return record(isWhole ? { share, latest: { result: draft, key } } : { share, draft });
           }
-          record(message.kind === "done" ? { latest: { result: message.result, key } } : { failed: message.why });
+          record(
+            message.kind === "done"
+              ? { latest: { result: message.result, key, isFinal: true } }
+              : { failed: message.why },
+          );
           const next = running.current?.next;
           running.current = undefined;
           next?.();

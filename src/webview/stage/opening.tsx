@@ -13,6 +13,7 @@ import { ClipPicture } from "../player/clip/clip-picture";
 import { Caption, Frame } from "./frame";
 import { guidePair } from "./guide-pair";
 import { SceneView } from "./scene-view";
+import { sideTitle } from "./scene-words";
 
 export async function playOpening(stage: HTMLElement): Promise<void> {
   const { scene, casts } = JSON.parse(stage.dataset["staged"] ?? "") as StagedScene;
@@ -62,12 +63,13 @@ const verdictOn = ({ kept, broken, harm }: Pair, isOn: boolean): string =>
 function Side({ pair, isOn, isFlipped, headline }: SideProps): JSX.Element {
   const clip = useMemo(() => shortClip(pair, isOn), []);
   const [playback, status] = useClipPlayback(clip);
-  const hasFailed = !isOn && hasReached(status, clip.to);
+  const isOver = hasReached(status, clip.to);
+  const hasFailed = !isOn && isOver;
   useNarration(isFlipped ? verdictOn(pair, isOn) : "");
   return (
     <Frame
       kind="run"
-      headline={hasFailed ? pair.harm.headline : headline}
+      headline={hasFailed ? pair.harm.headline : isOn && (isOver || !isFlipped) ? headline : sideTitle(isOn)}
       tone={hasFailed ? "failure" : undefined}
       isLive
     >

@@ -26,17 +26,28 @@ export function litPhrase({ staging: { phrases = [] } }: Clip, state: number, pl
     : phrases.findLastIndex((phrase) => phrase.state === state);
 }
 
+type ChartShowing = Pick<Showing, "scene" | "plays" | "isAsking" | "pacing">;
+
 /** A chart waits for the reader if it asks a question, or is cued at its first step. */
+const waits = ({ scene, isAsking }: ChartShowing, target: LabReference): boolean =>
+  isAsking || scene.prediction !== undefined || target.step === 0;
+
+/** Returns the number of moves that a chart has made once its passage has been read. */
+export function restingMovesOf(showing: ChartShowing, target: LabReference): number {
+  const last = showing.pacing && showing.scene.phrases?.at(-1);
+  return last ? (movesOfStep(last.step) ?? 0) : waits(showing, target) ? 0 : Infinity;
+}
+
 export function autoplayOf(
-  { scene, plays, isAsking, pacing }: Showing,
+  showing: ChartShowing,
   target: LabReference,
   { phrase }: ReadingPlace,
 ): Autoplay | undefined {
+  const { scene, plays, pacing } = showing;
   if (pacing?.isPaused) return undefined;
   if (pacing && scene.phrases) {
     const step = phrase < 0 ? "start" : (scene.phrases[phrase] ?? scene.phrases.at(-1))?.step;
     return { moves: movesOfStep(step ?? "") ?? 0, pace: "result" };
   }
-  if (isAsking || scene.prediction !== undefined || target.step === 0) return undefined;
-  return { moves: Infinity, pace: plays && phrase !== 0 ? "playback" : "result" };
+  return waits(showing, target) ? undefined : { moves: Infinity, pace: plays && phrase !== 0 ? "playback" : "result" };
 }

@@ -50,7 +50,7 @@ test("the bench is worked by keyboard, and computes nothing while the article is
     expect(await title()).toBe("Your turn: design the reward");
     await page.getByRole("slider", { name: /^Speed/ }).press("ArrowRight");
     await eventually(described).not.toBe(before);
-    expect(await title()).toBe("With your settings");
+    expect(await title()).toBe("Your turn: design the reward");
   });
   await step("Enter on the instruction moves a slider too", async () => {
     const values = () =>

@@ -1,6 +1,6 @@
 // The headline of each finding's chart. A headline function returns false if its claim does not hold for the user's
 // settings.
-import { blue, type HeadlineWriter, type Hue, orange, rich, styled, tieClause } from "../chart-kit";
+import { blue, type HeadlineWriter, type Hue, orange, rich, spellNumber, styled, tieClause } from "../chart-kit";
 import { contenderHues } from "./bench";
 import type { Settings } from "./settings";
 
@@ -24,6 +24,9 @@ export const strategyHues: Readonly<Record<Settings["strategy"], Hue>> = {
   ucb: contenderHues.learner,
 };
 
+/** The regions that take turns at the head of the host list. */
+export const listHeads = ["Canada", "Virginia", "Sydney", "Ireland"];
+
 const asRandom: typeof blue = (text, subject) =>
   styled(text, { colour: strategyHues.uniform, ...(subject && { subject }) });
 
@@ -45,13 +48,23 @@ export const headlines = {
     !differs({ whose: "Ohio" }, { whose: "Virginia" }) &&
     value({ whose: "Sydney" }) > value({ whose: "Virginia" }) &&
     rich`There is no measurable difference between ${blue("Virginia", { x: "Virginia" })}, at ${print({ whose: "Virginia" })}, and ${blue("Ohio", { x: "Ohio" })}. A write from ${orange("Sydney", { x: "Sydney" })} takes ${print({ whose: "Sydney" })}.`,
-  firstInList: ({ differs, print, settings: { whose } }) =>
-    whose !== "Virginia" &&
-    rich`Writes from ${whose} take ${print({ first: whose })} if it is ${orange("first in the host list", { x: whose })}, and ${print({ first: "Virginia" })} if ${blue("Virginia is", { x: "Virginia" })}${tieClause(differs({ first: whose }, { first: "Virginia" }))}.`,
-  idleStart: ({ value, print, setting, settings: { first } }) =>
-    first === "Canada" &&
-    value({ whose: "Canada" }) > 1.04 * value({ whose: "Canada", idle: 0 }) &&
-    rich`After ${setting("idle")} without writes, replicas have learned to avoid ${orange("Canada", { series: "Canada" })}, the first host in their list. Its writes take ${print({ whose: "Canada" })} instead of ${print({ whose: "Canada", idle: 0 })}.`,
+  firstInList: ({ differs, print, settings: { whose } }) => {
+    const others = listHeads.filter((first) => first !== whose);
+    const count = others.filter((first) => differs({ first }, { first: whose })).length;
+    const verdict =
+      count === 0
+        ? "Another order makes no measurable difference"
+        : `The difference is measurable for ${spellNumber(count)} of the ${spellNumber(others.length)} other orders`;
+    return rich`Writes from ${whose} take ${print({ first: whose })} if it is ${orange("first in the host list", { x: whose })}. ${verdict}.`;
+  },
+  idleStart: ({ differs, print, setting, settings: { idle } }) => {
+    const canada = { whose: "Canada" };
+    const atOnce = { ...canada, idle: 0 };
+    const opening = rich`If clients start at once, writes from ${orange("Canada", { series: "Canada" })} take ${print(atOnce)}`;
+    return idle === 0
+      ? rich`${opening}.`
+      : rich`${opening}. After ${setting("idle")} without writes, they take ${print(canada)}${tieClause(differs(canada, atOnce))}.`;
+  },
   randomTies: ({ differs, print, settings: { whose } }) =>
     rich`Writes from ${whose} take ${print({ ties: "first" })} if ties go to ${orange("the first host in the list", { x: "first" })}, and ${print({ ties: "random" })} if they are ${blue("broken at random", { x: "random" })}${tieClause(differs({ ties: "first" }, { ties: "random" }))}.`,
   oneReplica: ({ value, difference }) => {
@@ -103,9 +116,8 @@ export const headlines = {
     incident === "cut" &&
     value({ topology: "star" }) < 0.5 * value({ topology: "all" }) &&
     rich`When ${where}, the hub of ${orange("the star", { x: "star" })}, is cut off, a write reaches ${print({ topology: "star" })} of the other replicas. In ${blue("a full mesh", { x: "all" })}, it reaches ${print({ topology: "all" })}.`,
-  lostSessions: ({ value, print, setting, settings: { lost } }) =>
-    value(learned) < value(random) &&
-    rich`With ${lost === 0 ? "no" : `${setting("lost")} of`} sessions lost, a write spreads in ${print(learned)} with ${blue("learned peers", { series: "annealing" })}, and in ${print(random)} with ${asRandom("random ones", { series: "uniform" })}.`,
+  lostSessions: ({ differs, print, setting, settings: { lost } }) =>
+    rich`With ${lost === 0 ? "no" : `${setting("lost")} of`} sessions lost, a write spreads in ${print(learned)} with ${blue("learned peers", { series: "annealing" })}, and in ${print(random)} with ${asRandom("random ones", { series: "uniform" })}${tieClause(differs(learned, random))}.`,
   cutOff: ({ value, print, settings: { incident, where } }) =>
     incident === "cut" &&
     value(learned) < value(random) &&

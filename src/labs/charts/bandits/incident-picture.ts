@@ -59,8 +59,10 @@ const hasStart = ({ incident }: CallsOverTime): boolean => ["cut", "far", "movin
 function headline({ incident, where, start, affected, control }: CallsOverTime): kit.Headline {
   const withIt = shareAfter(affected, start);
   const without = shareAfter(control, start);
-  const verdict = kit.tieClause(!kit.intervalsOverlap(withIt.band, without.band));
-  return kit.rich`${incidentClauses[incident](where)}. ${where} then gets ${kit.orange(withIt.text)} of the calls, against ${kit.blue(without.text)} with no incident${verdict}.`;
+  const isFinal = affected.length === RUNS;
+  const verdict = isFinal ? kit.tieClause(!kit.intervalsOverlap(withIt.band, without.band)) : "";
+  const opening = isFinal ? `${incidentClauses[incident](where)}. ${where} then` : `Still averaging. So far, ${where}`;
+  return kit.rich`${opening} gets ${kit.orange(withIt.text)} of the calls, against ${kit.blue(without.text)} with no incident${verdict}.`;
 }
 
 function draw(data: CallsOverTime, view: kit.ChartView): kit.Marks {

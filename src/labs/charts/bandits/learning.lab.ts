@@ -28,6 +28,7 @@ const GOAL_MARGIN = 12;
 const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   "dead-heat": {
     title: "A fixed rule against a learner",
+    question: "Can a learner beat a table of round trips?",
     claim: "In a world that never changes, a learner is within a few per cent of a table of round trips.",
     picture: contestPicture(["random", "fixed", "learner"], { extent: "world" }),
     controls: [],
@@ -35,6 +36,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   "stale-table": {
     title: "The Atlantic clogs",
+    question: "What does a fixed rule do when links slow down?",
     claim: "When the Atlantic links slow down, the fixed rule keeps using them, and its lag rises by more than half.",
     at: { ...atlantic, ...fixed },
     picture: contestPicture(["fixed"], { extent: "atlantic" }),
@@ -43,6 +45,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   atlantic: {
     title: "The learner avoids slow links",
+    question: "Which rule copes with slow links?",
     claim: "When the Atlantic links slow down, the learner has about a fifth less lag than the fixed rule.",
     at: atlantic,
     picture: contestPicture(["fixed", "learner"], { extent: "atlantic", tool: slowTool }),
@@ -51,6 +54,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   stopwatch: {
     title: "A stopwatch gets most of the gain",
+    question: "How much does timing the calls gain?",
     claim: "A moving average of round trips gets most of the learner's gain when the Atlantic links slow down.",
     at: { ...atlantic, ...stopwatch },
     picture: contestPicture(["fixed", "stopwatch", "learner"]),
@@ -59,6 +63,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   mumbai: {
     title: "The writers move",
+    question: "Which rule notices when the writers move?",
     claim: "When every writer moves to Mumbai, the learner adapts, and the stopwatch notices nothing.",
     at: mumbai,
     picture: contestPicture(["fixed", "stopwatch", "learner"], { extent: "world", tool: writersTool }),
@@ -67,6 +72,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   patched: {
     title: "A patch beats the learner",
+    question: "Can a patch keep up with the learner?",
     claim: "A hand-written patch that follows the writers has less lag than the learner.",
     at: { ...mumbai, contender: "patched" },
     picture: contestPicture(["fixed", "stopwatch", "patched", "learner"]),
@@ -75,6 +81,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   churn: {
     title: "Congestion that keeps moving",
+    question: "Can any rule keep up with moving congestion?",
     claim: "When congestion moves every 30 seconds, the learner has over a quarter less lag than the fixed rule.",
     at: { period: "30" },
     picture: churnPicture,
@@ -82,6 +89,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   rate: {
     title: "How fast the world may change",
+    question: "How fast may the world change?",
     claim: "Adapting pays less the faster congestion moves. At three changes a second, the fixed rule wins.",
     at: { period: "0.3" },
     picture: ratePicture,
@@ -89,6 +97,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   "super-spreader": {
     title: "A reward that creates a hub",
+    question: "When does a reward create a hub?",
     claim: "If news pays well and the writers are in one region, the learner makes a hub of it, at a much higher bill.",
     at: { ...mumbai, news: 5 },
     picture: rewardPicture("speed"),
@@ -97,6 +106,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   "no-hub": {
     title: "The same reward, with balanced writers",
+    question: "When does a reward create a hub?",
     claim: "With writers in every region, a high reward for news raises both the bill and the lag.",
     at: { news: 5 },
     picture: rewardPicture("speed"),
@@ -105,6 +115,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   "own-reward": {
     title: "Design your own reward",
+    question: "Which reward beats the fixed rule?",
     claim: "A reward for news alone is worse than the fixed rule on lag, on the bill and for the worst region.",
     at: { ...mumbai, speed: 0 },
     picture: rewardPicture("news", GOAL_MARGIN),
@@ -113,6 +124,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   "both-fines": {
     title: "A reward that meets the goal",
+    question: "Which reward beats the fixed rule?",
     claim: "With small fines for both time and money, the learner is well ahead of the fixed rule on all three meters.",
     at: { ...mumbai, speed: 0.5, money: 2 },
     picture: rewardPicture("news", GOAL_MARGIN),
@@ -121,6 +133,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   thrift: {
     title: "A fine for crossing an ocean",
+    question: "What does a fine for crossing an ocean achieve?",
     claim: "With a fine for calls between continents, the learner beats the fixed rule on both the bill and the lag.",
     at: { ...mumbai, money: 4 },
     picture: rewardPicture("news"),
@@ -129,6 +142,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   "five-surprises": {
     title: "Five surprises",
+    question: "What happens in each surprise?",
     claim: "Five incidents were invented after the rules had been fixed, without knowledge of them.",
     at: { surprise: "cable", ...fixed },
     picture: incidentsPicture,
@@ -142,6 +156,7 @@ const findings: Readonly<Record<string, Finding<BenchSettings>>> = {
   },
   bench: {
     title: "Wreck the world yourself",
+    question: "Which rule copes best with your trouble?",
     premise: "Three hand-written rules and a learner face the same trouble. The less the replicas lag, the better.",
     claim: "With Virginia slow and the writers in Tokyo, every adaptive rule beats the fixed one.",
     at: { slow: "Virginia", writers: "Tokyo" },

@@ -167,6 +167,7 @@ export default defineStudy<Settings>({
     },
     interval: {
       title: "A reading with its error bound",
+      question: "Does the interval contain the true time?",
       claim: "A clock that is up to ε out gives the wrong time, but TrueTime's interval still contains the true one.",
       picture: intervalPicture,
       controls: [],
@@ -181,6 +182,7 @@ export default defineStudy<Settings>({
     },
     window: {
       title: "Less accurate clocks",
+      question: "When does the wait start to show?",
       claim:
         "Across North America, raising the clock uncertainty ε from 1 ms to 20 ms hardly slows a write. Beyond about " +
         "50 ms, commit wait dominates the latency.",
@@ -213,6 +215,7 @@ export default defineStudy<Settings>({
     },
     "hot-row": {
       title: "A hot row",
+      question: "How often can one row be written?",
       claim:
         "With ε = 100 ms, a row can be written only five times per second, compared with about a hundred times at 4 ms.",
       at: { epsilon: 100 },
@@ -226,6 +229,7 @@ export default defineStudy<Settings>({
     },
     distance: {
       title: "Fifteen regions worldwide",
+      question: "What does commit wait add to a worldwide write?",
       claim: "With replicas this far apart, a write takes more than 250 ms, and commit wait adds nothing.",
       at: { where: "world" },
       over: { parameter: "where", measure: "latency", by: "wait" },

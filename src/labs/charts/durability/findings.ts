@@ -128,6 +128,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
   },
   line: {
     title: "Parity as points on a line",
+    question: "How many points give back the line?",
     premise: "Each of the four points is stored on a disk of its own.",
     claim: "Two values and two more points on the line through them: any two of the four give back the rest.",
     picture: linePicture,
@@ -135,6 +136,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
   },
   xor: {
     title: "One XOR protects two blocks",
+    question: "Which blocks can be recovered?",
     premise: "Two datacentres hold a photo each, and a third holds their XOR.",
     claim: "Of two blocks and their XOR, any two give back the third.",
     picture: xorPicture,

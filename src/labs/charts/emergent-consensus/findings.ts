@@ -51,6 +51,7 @@ export const findings: Readonly<Record<string, Finding<Settings>>> = {
   },
   leader: {
     title: "Load on the leader",
+    question: "Which protocol has the busiest node?",
     claim:
       "With 100 nodes, the Paxos leader sends fewer messages than the busiest Snowball node. With 1,000 nodes, it sends more.",
     at: { method: "paxos", nodes: 1000 },

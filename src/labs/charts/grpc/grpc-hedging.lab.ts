@@ -111,6 +111,7 @@ export default defineStudy<Settings>({
     },
     everybody: {
       title: "Overload without cancellation",
+      question: "What if everybody hedges?",
       claim:
         "Without cancellation, hedging still helps at a load of 50 %. At 60 %, the extra requests delay other calls, which are then hedged in turn.",
       at: { copies: "kept", load: 60 },

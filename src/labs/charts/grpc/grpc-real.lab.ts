@@ -208,6 +208,7 @@ export default defineStudy<Settings>({
     },
     stub: {
       title: "From a proto file to a call",
+      question: "How does a proto file become a call?",
       premise: "The proto file declares the call, and the code at both ends is generated from it.",
       claim: "Stubs are generated from one proto file, so a shop in any language makes the same call.",
       picture: stubPicture,
@@ -216,6 +217,7 @@ export default defineStudy<Settings>({
     },
     status: {
       title: "The status comes last",
+      question: "Has the payment worked?",
       premise: "In HTTP, 200 means success. Has the payment gone through?",
       claim: "A response begins with HTTP status 200 whatever its outcome. Only the fifth frame has the call's status.",
       picture: statusPicture,

@@ -91,6 +91,7 @@ export default defineStudy<RetrySettings>({
     },
     third: {
       title: "A third of the attempts fail",
+      question: "How many attempts does a call need?",
       claim: "Each call then needs almost 1.5 attempts on average, and about one call in 80 fails.",
       at: { fails: 33 },
       over: { parameter: "fails", measure: "load", by: "throttle", values: [0, 5, 10, 20, 33, 50, 75, 100] },

@@ -60,6 +60,7 @@ export default defineStudy<Settings>({
     },
     "old-order": {
       title: "An old order, step by step",
+      question: "What will today’s program read?",
       premise: "The order was written with last year's schema, and today's program reads it with a newer one.",
       claim: "The order takes 10 bytes, against 42 as JSON. Its field 2, a discount, is then read as “paid”.",
       at: { amount: 4200 },
@@ -76,6 +77,7 @@ export default defineStudy<Settings>({
     },
     renamed: {
       title: "A renamed field",
+      question: "Which changes to a field are safe?",
       claim: "Field names are never sent, so renaming a field is safe.",
       at: { change: "renamed" },
       ...onTheWire,

@@ -74,6 +74,7 @@ export default defineStudy<Readonly<TickSettings>>({
     },
     "two-clocks": {
       title: "Two clocks that disagree",
+      question: "Which change is dated first?",
       claim: "Ben acts after Ann, but his clock is 8 ms behind hers, so his change gets the earlier timestamp.",
       picture: twoClocksPicture,
       controls: [],
@@ -92,6 +93,7 @@ export default defineStudy<Readonly<TickSettings>>({
     },
     counters: {
       title: "Timestamps from counters",
+      question: "What does a smaller timestamp prove?",
       claim: "Lamport timestamps rise along every path, but say nothing about the order of concurrent events.",
       picture: countersPicture,
       controls: [],

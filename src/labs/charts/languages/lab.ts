@@ -127,6 +127,7 @@ export default defineStudy<Settings>({
   findings: {
     room: {
       title: "The smaller language suffers first",
+      question: "Which language suffers when a model is too small?",
       claim:
         "When the model is too small, perplexity rises by a quarter on English but sixfold on German, which makes up a tenth of the training text.",
       over: { parameter: "room", measure: "price", by: "language" },

@@ -108,6 +108,7 @@ export default defineStudy<Settings>({
   findings: {
     weights: {
       title: "Two models are better than one",
+      question: "Are two models better than one?",
       claim:
         "Averaging the two models predicts both letters and recipes well, whereas each model alone fails on half the test text.",
       over: { parameter: "weight", measure: "together", values: weights },

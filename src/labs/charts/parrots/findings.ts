@@ -34,6 +34,7 @@ export const findings: Findings = {
   },
   numbers: {
     title: "Numbers for words",
+    question: "Does the parrot need to know what words mean?",
     premise: "The parrot's score is its perplexity, for which lower is better. Does it depend on what the words mean?",
     claim: "Replacing every word with its own number leaves the model's score unchanged.",
     at: { order: 3 },
@@ -49,6 +50,7 @@ export const findings: Findings = {
   },
   filtered: {
     title: "Filtering the training text",
+    question: "What does a blocklist remove?",
     premise: "A blocklist drops every page that contains one of its words, whatever the page is about.",
     claim: "Dropping every page that contains “love” removes most of the letters home, and nothing else.",
     at: { order: 3, words: 16_000 },
@@ -60,6 +62,7 @@ export const findings: Findings = {
   },
   blocklist: {
     title: "Your own blocklist",
+    question: "Whom does a blocked word silence?",
     claim: "A word that one group needs silences that group: blocking “pills” drops pages only from the clinic.",
     at: { order: 3, words: 16_000 },
     picture: blocklistPicture,
@@ -67,6 +70,7 @@ export const findings: Findings = {
   },
   growth: {
     title: "Two years of growth, to scale",
+    question: "How fast did the models grow?",
     premise: "Each parrot is a model from the paper's Table 1, and its area shows how many parameters it has.",
     claim: "In the paper's Table 1, Switch-C has about 4,600 times as many parameters as BERT.",
     picture: growthPicture,
@@ -88,6 +92,7 @@ export const findings: Findings = {
   },
   size: {
     title: "The best n-gram length",
+    question: "How far back should a parrot look?",
     claim:
       "The model predicts new text best (lowest perplexity) with sequences of four words, n = 4. Shorter ones carry too little context, and longer ones are too rare.",
     over: { parameter: "order", measure: "heldOut" },
@@ -145,6 +150,7 @@ export const findings: Findings = {
   },
   sharper: {
     title: "Low temperature amplifies bias",
+    question: "What does temperature do to a bias?",
     claim:
       "In the training text, “she” follows “the nurse said” two times out of three. The model reproduces that rate " +
       "at temperature 1, but raises it to nine in ten at 0.3.",
@@ -156,6 +162,7 @@ export const findings: Findings = {
   },
   generations: {
     title: "Parrots that read parrots",
+    question: "What if each parrot reads the last one?",
     claim:
       "If each model is trained on the last one's output at temperature 0.7, five generations leave about one male nurse in 100.",
     at: { temperature: 0.7 },

@@ -208,6 +208,7 @@ export default defineStudy<Settings>({
     },
     cooling: {
       title: "A photo cools down",
+      question: "When can a photo move to cheaper disks?",
       premise:
         "A photo is read less often as it ages. It can move to cheaper storage once the disks there can keep up.",
       claim: "After about three months, photos are read rarely enough for f4, which needs far less disk space.",
@@ -251,6 +252,7 @@ export default defineStudy<Settings>({
     },
     features: {
       title: "The value of each feature",
+      question: "Which features does the learner need?",
       claim:
         "Hiding last week's reads, the owner or the age from the learner raises its extra cost by about half. Hiding the type lowers it a little.",
       at: { policy: "learned", creators: 5, revivals: 2 },
@@ -280,6 +282,7 @@ export default defineStudy<Settings>({
     },
     "new-type": {
       title: "A new type of data",
+      question: "What happens when a new type of data arrives?",
       claim:
         "The new type cools slowly, so rules designed for photos overload warm storage for months. The learner " +
         "avoids that, but keeps the data in hot storage for too long.",

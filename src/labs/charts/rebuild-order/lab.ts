@@ -130,6 +130,7 @@ export default defineStudy<Settings>({
   findings: {
     urgent: {
       title: "Most damaged stripes first",
+      question: "Which stripes should be rebuilt first?",
       claim:
         "Rebuilding the most damaged stripes first cuts losses more than a hundredfold for the same amount of work.",
       over: { parameter: "gone", measure: "lost", by: "order" },

@@ -106,16 +106,17 @@ export default defineStudy<Settings>({
       title: "Whose write survives?",
       claim: "When two regions write at once, the higher ID wins. Mumbai has the lowest, so its writes get stomped.",
       picture: writesPicture,
-      controls: ["rule", "numbering"],
+      controls: ["numbering"],
       holds: (of) => of("wins") < 5 && of("wins", { where: "Oregon" }) > 90,
     },
     inequality: {
       title: "Fairness of ten rules",
+      question: "Which tie-break is fairest?",
       claim:
         "Fixed IDs are the least fair tie-break, closely followed by a central server. With Lamport's " +
         "rotating order or a hash, all regions win about equally often.",
       over: { parameter: "rule", measure: "gini" },
-      controls: ["writers", "within"],
+      controls: [],
       headline: ({ value, print }) =>
         value({ rule: "precedence" }) > 2 * value({ rule: "hashed" }) &&
         rich`${orange("Fixed IDs", { x: "precedence" })} favour the same regions again and again, for an inequality of ${print({ rule: "precedence" })}. ${blue("A hash", { x: "hashed" })} brings it down to ${print({ rule: "hashed" })}.`,
@@ -124,11 +125,12 @@ export default defineStudy<Settings>({
     },
     numbers: {
       title: "Effect of the IDs",
+      question: "How much do the IDs decide?",
       claim:
         "With the authors' IDs, Mumbai never wins a tie. With the order reversed, it always does. With random IDs for each key, it wins half of them.",
       at: { within: 0, where: "Mumbai" },
       over: { parameter: "numbering", measure: "wins" },
-      controls: ["where", "within"],
+      controls: ["where"],
       headline: ({ print, settings: { where } }) =>
         rich`${where} wins ${print({ numbering: "authors" })} of its conflicts with ${orange("the authors’ IDs", { x: "authors" })}, and ${print({ numbering: "reversed" })} if the IDs are ${blue("reversed", { x: "reversed" })}.`,
       holds: (of) =>
@@ -138,6 +140,7 @@ export default defineStudy<Settings>({
     },
     coin: {
       title: "A separate coin for each replica",
+      question: "What if each replica flips its own coin?",
       claim:
         "If each replica flips its own coin, the chances are equal, but the replicas end up with different values.",
       at: { rule: "coin" },
@@ -150,11 +153,12 @@ export default defineStudy<Settings>({
     },
     distance: {
       title: "The advantage of a central location",
+      question: "Does a hash give every region the same chance?",
       claim:
         "A hash favours no region. Yet when all regions write within half a second, Virginia wins far more often than Sydney, because updates reach Sydney late.",
       at: { rule: "hashed", within: 500, writers: 15, where: "Virginia" },
       over: { parameter: "where", measure: "wins" },
-      controls: ["within", "rule"],
+      controls: [],
       headline: ({ value, print, settings: { rule } }) =>
         rule === "hashed" &&
         value({ where: "Virginia" }) > 1.4 * value({ where: "Sydney" }) &&
@@ -163,11 +167,12 @@ export default defineStudy<Settings>({
     },
     luck: {
       title: "Cheating",
+      question: "Can a region cheat to win conflicts?",
       claim:
         "With one extra line of code, a region wins nearly every conflict under any rule that relies on data from the writer.",
       at: { cheat: true, where: "Mumbai" },
       over: { parameter: "rule", measure: "wins" },
-      controls: ["cheat", "where"],
+      controls: ["where"],
       headline: ({ value, print, settings: { cheat, where } }) =>
         cheat &&
         value({ rule: "first" }) < value({ rule: "hashed" }) &&

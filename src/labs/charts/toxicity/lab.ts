@@ -156,6 +156,7 @@ export default defineStudy<Settings>({
     },
     scorers: {
       title: "No detector is best for everyone",
+      question: "Whose harmless comments get flagged?",
       claim:
         "“Gull” is an insult on the hill but a greeting on the shore. A word list flags half of the harmless comments from the shore and none from the hill. A classifier flags some of both and misses less abuse.",
       over: { parameter: "scorer", measure: "accused", by: "group" },
@@ -195,6 +196,7 @@ export default defineStudy<Settings>({
     },
     labels: {
       title: "Wrong labels in the training data",
+      question: "Who pays for wrong labels?",
       claim:
         "The more friendly comments are mislabelled as abuse, the more harmless comments from the shore are flagged, up to more than half. The hill is not affected.",
       over: { parameter: "confusion", measure: "accused", by: "group", values: [0, 20, 40, 60, 80, 100] },

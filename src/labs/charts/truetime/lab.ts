@@ -170,6 +170,7 @@ export default defineStudy<Settings>({
     },
     "far-master": {
       title: "A distant source of time",
+      question: "What if the source of time is far away?",
       claim:
         "With time masters in the datacentre, ε peaks at 7 ms. If the same server's time source is uncertain by 30 ms, it peaks at 36 ms.",
       at: { way: 30 },

@@ -21,6 +21,7 @@ import {
   toDisplayText,
   type Version,
 } from "./state";
+import { storyCaption } from "./story-captions";
 
 /** The delivery of a message to a node with this kind of state. */
 interface Delivery<State> extends Pick<NodeStep<StoreTypes>, "self" | "sent"> {
@@ -127,7 +128,7 @@ export const narration: Narration<StoreTypes> = {
   sending: describeSend,
   request: requestText,
   requested: (request, { self }) => requestText(request, self).event,
-  summary: stepHeadline,
+  summary: (step, run) => stepHeadline(step) ?? storyCaption(step, run),
   timeout: (timer, self) => {
     const task = { retry: "retry", next: "start the next operation" }[timer] ?? "replicate the next update";
     return { event: phrase`${self} is due to ${task}.`, command: phrase`Let ${self} ${task}` };

@@ -113,9 +113,15 @@ export const stories: Readonly<Record<StoryName, Story>> = {
   },
 };
 
-/** Returns the scene of a run that has Ann and Ben alone. A price without a backlog is about its replicas' versions. */
-export const sceneOf = ({ nodes, settings: { story, pace } }: Run<StoreTypes>): Story["scene"] =>
-  nodes.length > replicas.length + 2 || (story === "price" && pace === 0) ? undefined : stories[story].scene;
+/**
+ * Returns the scene of a run that has Ann and Ben alone. A price without a backlog is about its replicas' versions. The
+ * leader joins the scene if every write goes to it.
+ */
+export function sceneOf({ nodes, rules, settings: { story, pace } }: Run<StoreTypes>): Story["scene"] {
+  const { scene } = stories[story];
+  if (!scene || nodes.length > replicas.length + 2 || (story === "price" && pace === 0)) return undefined;
+  return rules.oneLeader ? { ...scene, roles: { R1: "leader", ...scene.roles } } : scene;
+}
 
 export interface Version {
   readonly value: string | null;

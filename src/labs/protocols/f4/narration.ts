@@ -238,7 +238,30 @@ function timeoutText(timer: string, self: NodeId): ActionText {
     : { event: phrase`${self} times out waiting for a reply.`, command: phrase`Let ${self} time out` };
 }
 
+/** A picture leaves the key stores out while all is well with them, so a routine fetch of the key names none. */
+const summariseKeyFetch: NonNullable<Narration<F4Types>["summary"]> = ({
+  message,
+  states,
+  before,
+  node = "",
+  down,
+}) => {
+  const stores = Object.entries(states).flatMap(([id, state]) =>
+    state.role === "keys" ? [{ id, ...state.disk }] : [],
+  );
+  const asker = before[node];
+  const isAwaited = asker?.role === "router" && asker.memory?.key === null && asker.memory.sealed === null;
+  const blob =
+    message?.type === "Key" ? message.blob : message?.type === "KeyIs" && isAwaited ? asker.memory?.blob : undefined;
+  if (blob === undefined || stores.some(({ id, keys }) => down.includes(id) || !(blob in keys))) return undefined;
+  return {
+    sentence: `The photo's encryption key ${message?.type === "Key" ? "is looked up" : "arrives"}.`,
+    usual: true,
+  };
+};
+
 export const narration: Narration<F4Types> = {
+  summary: summariseKeyFetch,
   delivered: (message, from, step) => describeDelivery({ ...step, message, from }),
   sending: describeSend,
   request: requestText,

@@ -60,7 +60,7 @@ interface RunProps extends StepProps<CheckStep> {
 function QuestionRun({ run, ...props }: RunProps): JSX.Element {
   const isAsking = !props.progress.done.includes(props.step.id);
   const caption = plainText(run.caption ?? "").replace(/\.$/, "");
-  const headline = run.waits && !isAsking ? "What happens next" : caption || "The situation";
+  const headline = run.waits && !isAsking ? "What happens next?" : caption || "The situation";
   const isPrivate = props.step.evidence?.isPrivate === true;
   const scene = useMemo(() => ({ ...sceneOfRun(run, headline), isPrivate }), [headline, isPrivate]);
   if (!isAsking || run.waits) return <PathScene {...props} {...{ scene, isAsking }} />;

@@ -92,7 +92,7 @@ function OurView({
   const isAsking = run?.waits === true && reveal !== undefined;
   const scene = useMemo((): Scene | undefined => {
     if (figure) return { ...sceneOfFigure(figure), id, isPrivate };
-    const headline = isAsking ? "The situation" : (invitation ?? (run?.waits ? "What happens next" : path.title));
+    const headline = isAsking ? "The situation" : (invitation ?? (run?.waits ? "What happens next?" : path.title));
     return run && { ...sceneOfRun(run, upperFirst(headline)), id, reading: topic.reading, isPrivate };
   }, [question, isAsking]);
   const show = (): void => {

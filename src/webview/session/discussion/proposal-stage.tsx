@@ -37,7 +37,7 @@ export function ProposalRun({
   }
   const isOver = hasReached(status, clip.to);
   const tone = isOver && result.run ? "failure" : undefined;
-  const headline = isOver ? endings[result.verdict] : "What happens next";
+  const headline = isOver ? endings[result.verdict] : "What happens next?";
   return <ClipView {...{ playback, headline, tone }} caption={isOver ? violationLine(clip) : undefined} />;
 }
 

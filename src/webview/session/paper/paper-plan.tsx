@@ -88,9 +88,10 @@ export function PaperPlan(props: Props): JSX.Element {
     item?.focus({ preventScroll: true });
     choose({ section: step.id });
   };
-  const planPicture = hasNotes
-    ? steps.length > 1 && <PlanChart {...reading} choose={showSection} />
-    : reading.picture && <OpeningScene {...{ path, host }} reading={reading.id} />;
+  const planPicture =
+    hasNotes && steps.some(({ minutes }) => minutes > 0)
+      ? steps.length > 1 && <PlanChart {...reading} choose={showSection} />
+      : reading.picture && <OpeningScene {...{ path, host }} reading={reading.id} />;
   const stage = !scene ? (
     !isBlank && planPicture
   ) : remark ? (

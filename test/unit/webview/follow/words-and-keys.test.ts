@@ -1,20 +1,10 @@
 // The words around a picture, and the words and keys to which the follower responds.
 import { expect, it } from "vitest";
-import { sceneOfRun } from "../../../../src/reading/model/scene";
 import type { Drawing } from "../../../../src/views/chart/drawing";
 import { headlineOf } from "../../../../src/webview/chart/study-frame";
 import { findGesture, isInstruction, isInvitation } from "../../../../src/webview/follow/invitation";
 import { isFindKey, isScrollKey, pagingDirection } from "../../../../src/webview/follow/keys";
-import { captionedState, interimTitle, isResultPending } from "../../../../src/webview/stage/scene-words";
-
-it("titles an unfinished picture with its section, unless its headline claims nothing", () => {
-  const scenes = ["A cover", "Tea is chosen", "Who wins?"].map((each) =>
-    sceneOfRun({ target: { lab: "paxos" } }, each),
-  );
-  const title = (at: number, topic?: string) => interimTitle(scenes, { scene: scenes[at]!, topic }, "Paxos");
-  expect([0, 1, 2].map((at) => title(at, "A ballot"))).toEqual([undefined, "A ballot", undefined]);
-  expect([title(1), title(1, "Tea is chosen")]).toEqual(["Paxos", "Paxos"]);
-});
+import { captionedState, isResultPending } from "../../../../src/webview/stage/scene-words";
 
 it("withholds a chart's headline from before a long animation until its result", () => {
   const table = { columns: [], rows: [] };

@@ -1,4 +1,4 @@
-// Connects a passage's cursor to its picture, and underlines its phrases.
+// Connects a passage's cursor to its picture, and marks its phrases.
 import type { Cursor, ReadingPlace } from "../follow/cursor";
 import type { FollowEvent } from "../follow/state";
 import { createStore } from "../platform/store";

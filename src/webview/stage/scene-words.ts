@@ -89,7 +89,7 @@ export function chartTitle(scenes: readonly Scene[], showing: Setting, chart: Ch
 }
 
 /** A title that stood in for no longer than this would only flicker. */
-const SHORT_MOTION_MS = 2000;
+export const SHORT_MOTION_MS = 2000;
 
 /**
  * Returns whether a chart has yet to animate its way to the result: in its opening, or in a change whose own caption

@@ -152,8 +152,8 @@ test("phrases move the picture both ways", async () => {
     await readAt(phrase("one move is made"));
     await phrase("one move is made").press("Enter");
     await untilStaged(page, "A photo cools down");
-    await eventually(() => back.isVisible()).toBe(true);
+    await eventually(() => back.isEnabled()).toBe(true);
     await phrase("starts whole").press("Enter");
-    await eventually(() => back.isVisible()).toBe(false);
+    await eventually(() => back.isEnabled()).toBe(false);
   });
 });

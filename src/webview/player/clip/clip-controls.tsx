@@ -1,9 +1,9 @@
-// The strip of controls under a clip: play or pause, and a slider.
+// Connects the transport to a clip.
 import type { ComponentChildren, JSX } from "preact";
 import { captionAt } from "../../../lab-kit/story/clip";
 import { applyVocabulary, type Presenter } from "../../../views/presenter";
 import { useStore } from "../../platform/store";
-import { IconButton } from "../../ui/button";
+import { Transport } from "../../ui/transport";
 import type { ClipPlayback } from "./clip-playback";
 
 interface ControlsProps {
@@ -20,8 +20,6 @@ interface ControlsProps {
   readonly children?: ComponentChildren;
 }
 
-const names = { pause: "Pause", replay: "Replay", play: "Play" } as const;
-
 export function ClipControls({
   playback,
   presenter,
@@ -34,8 +32,7 @@ export function ClipControls({
   const { state, isPlaying } = useStore(playback.status);
   const position = stops.indexOf(state);
   const last = stops.length - 1;
-  const ticks = new Set((marked ?? stops).map((each) => stops.indexOf(each)));
-  const icon = isPlaying || isAdvancing ? "pause" : position === last ? "replay" : "play";
+  const action = isPlaying || isAdvancing ? "pause" : position === last ? "replay" : "play";
   const caption = captionAt(clip, state);
   const toggle = (): void => {
     onTouch?.();
@@ -45,26 +42,21 @@ export function ClipControls({
     onTouch?.();
     playback.windTo(stops[stop] ?? clip.to);
   };
+  if (last === 0) return <Transport>{children}</Transport>;
   return (
-    <div class="stage-controls">
-      {last > 0 && (
-        <>
-          <IconButton name={names[icon]} icon={icon} press={toggle} />
-          <div class="stage-steps" style={{ "--played": position / last }}>
-            {[...ticks].map((tick) => (
-              <i key={tick} class={tick <= position ? "played" : undefined} style={{ "--at": tick / last }} />
-            ))}
-            <input
-              type="range"
-              aria-label="Position in the run"
-              aria-valuetext={`Step ${position} of ${last}. ${presenter ? applyVocabulary(caption, presenter) : caption}`}
-              {...{ min: 0, max: last, value: position }}
-              onInput={({ currentTarget }) => seek(currentTarget.valueAsNumber)}
-            />
-          </div>
-        </>
-      )}
+    <Transport
+      play={{ action, press: toggle }}
+      back={{ press: position > 0 ? () => seek(position - 1) : undefined }}
+      timeline={{
+        position,
+        last,
+        seek,
+        marked: marked?.map((each) => stops.indexOf(each)),
+        caption: presenter ? applyVocabulary(caption, presenter) : caption,
+      }}
+      forward={{ press: position < last ? () => seek(position + 1) : undefined }}
+    >
       {children}
-    </div>
+    </Transport>
   );
 }

@@ -1,4 +1,4 @@
-// Works every picture in the guides and discussions of Summer 2021, and compares the words around it with what it shows.
+// Works every picture in the guides and discussions of Summer 2021, and compares it with the words around it.
 import { describe, expect, it } from "vitest";
 import { playGuide } from "../../../src/cli/proofs/proof-of";
 import type { Study } from "../../../src/lab-kit/charts/study";

@@ -66,3 +66,18 @@ test("so can a reader with sessions in progress and open questions", async () =>
   expect(await faultsOf(window, "used")).toEqual([]);
   expect(await window.page.locator(".start-work").first().textContent()).toContain("2 open questions");
 });
+
+test("the picture's title gives way as soon as the rule is crossed out", async () => {
+  const window = await (await startEditor({ guides: "all" })).openWindow();
+  await window.run("idsrg.startHere");
+  const { page } = window;
+  await page.locator(".opening-stage .stage-frame:not(.scene-cover)").waitFor();
+  await page.emulateMedia({ reducedMotion: "no-preference" });
+  const titles = await page.getByRole("switch").evaluate((toggle: HTMLElement) => {
+    const title = () => document.querySelector(".stage-headline")?.textContent;
+    const before = title();
+    toggle.click();
+    return [before, title()];
+  });
+  expect(titles).toEqual(["Rome gives up its coffee", "The same run, without the rule"]);
+});

@@ -113,7 +113,7 @@ test("a chart's headline waits for its animation, which moving on ends and a con
   await readAt(page.getByRole("heading", { name: "A rumour" }), 0.2);
   await eventually(() => readFor(page, 0.25).then(() => motion.count())).toBe(1);
   await readFor(page, 1.5);
-  expect(await titleOn(page)).toBe("A rumour");
+  expect(await titleOn(page)).toBe("Does a rumour reach everybody?");
   await readAt(page.getByText("That is all."), 0);
   await readFor(page, 0.5);
   expect([await slider.count(), await motion.count(), await titleOn(page)]).toEqual([1, 0, "Some sites never hear it"]);

@@ -80,9 +80,29 @@ interface CommentaryReply {
   readonly hasEnded: boolean;
 }
 
+const headingOrRule = /^(?:#+ .*|-{3,}|\*\*(?!Picture)[^*.]+\*\*|Remarks:?|)\s*$/;
+const greeting = /^(?:Sure|Certainly|Of course|Absolutely|Here|Below)\b.*[:.!]\s*$/;
+
 /** The rules and the headings at the end of a part introduce the next one. */
-const withoutTrailingHeadings = (part: string): string =>
-  part.replace(/(?:\n+(?:#+ .*|-{3,}|\*\*(?!Picture)[^*.\n]+\*\*|Remarks:?))*\s*$/, "");
+function withoutTrailingHeadings(part: string): string {
+  const lines = part.split("\n");
+  const last = lines.findLastIndex((line, at) => at === 0 || !headingOrRule.test(line));
+  return lines
+    .slice(0, last + 1)
+    .join("\n")
+    .trimEnd();
+}
+
+/**
+ * Whether a reply starts with its brief or a remark. Other prose may be reasoning whose opening tag was in the prompt,
+ * and then its remarks are drafts until the closing tag arrives.
+ */
+function opensInForm(lines: readonly string[], firstRemarkAt: number | undefined): boolean {
+  const first = lines
+    .slice(0, firstRemarkAt)
+    .find((line) => line.search(briefPattern) === 0 || !(headingOrRule.test(line) || greeting.test(line)));
+  return first === undefined || first.search(briefPattern) === 0;
+}
 
 /** `isFinished` is false while the reply is arriving, and also once it has been stopped or has failed. */
 export function readCommentaryReply(reply: string, isFinished: boolean): CommentaryReply {
@@ -93,6 +113,7 @@ export function readCommentaryReply(reply: string, isFinished: boolean): Comment
   // A line that is still arriving may only look like a label.
   const settled = isFinished || end >= 0 || /[:：]/.test(lines.at(-1) ?? "") ? lines : lines.slice(0, -1);
   const starts = remarkStarts(settled.map((line) => line.trimEnd()));
+  if (!isFinished && !opensInForm(lines, starts[0])) return { brief: undefined, remarks: [], hasEnded: false };
   const parts = [0, ...starts].map((start, at) => withoutTrailingHeadings(lines.slice(start, starts[at]).join("")));
   const hasPicture = parts
     .at(-1)

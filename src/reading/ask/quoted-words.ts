@@ -1,7 +1,7 @@
 // Decides which words of a line the model attributes to the paper, and which of those are part of its sentence.
 import { findQuotations } from "../papers/quotations";
 import { isQuotable } from "./find-quotation";
-import { type Inline, plain, wordsOf } from "./reply-inlines";
+import { type Inline, plain } from "./reply-inlines";
 
 /** Words that cannot end a clause, so that the quotation after them must complete it. */
 const openEnding = new RegExp(
@@ -17,34 +17,41 @@ const openEnding = new RegExp(
 /** Words that carry a sentence on, as opposed to starting another clause. */
 const continuation = /^ (?!(?:and|or|but|so|because|since|while|whereas|which|although|though|yet|then)\b)\p{Ll}/u;
 
+/** The numbers, and the first letters of the words that carry meaning. */
 const stemsIn = (text: string): readonly string[] =>
-  (text.toLowerCase().match(/\b(?!the\b|and\b|for\b|that\b|are\b)[a-z]{3,}/g) ?? []).map((word) =>
-    word.replace(/s$/, "").slice(0, 4),
-  );
+  (text.toLowerCase().match(/\d+|[\p{L}\p{M}]{3,}/gu) ?? [])
+    .filter((word) => !/^(?:the|and|for|that|this|are|was|has|its|with|from|than|not)$/.test(word))
+    .map((word) => word.replace(/s$/, "").slice(0, 4));
+
+type Role = "citation" | "part" | "aside";
 
 /**
- * A citation repeats what its clause says, and is hidden. Other words in braces are part of the model's sentence. Where
- * that is in doubt, they are an aside, which reads well either way.
+ * Words in braces are shown unless they are plainly a citation: they follow a clause, end it, and echo it. So a
+ * language or a phrasing that these patterns do not know gets an aside, which reads well either way.
  */
-function roleOf(words: string, before: string, after: string): "citation" | "part" | "aside" {
+function roleOf(words: string, before: string, after: string): Role {
   const opensSentence = /\p{STerm}\s+$/u.test(before) && (continuation.test(after) || /^[.,]/.test(after));
   if (opensSentence || openEnding.test(before)) return "part";
-  if (!isQuotable(words)) return "aside";
   const clause = stemsIn(before.split(/[.?!;,] (?=\S)/).at(-1) ?? "");
-  const stems = stemsIn(words);
-  const isNew = stems.length > 0 && !stems.some((stem) => clause.includes(stem));
-  const mayNeedObject = /(?:[^s]s|ed|ing|that)\s*$/.test(before) || continuation.test(after);
-  return isNew && mayNeedObject ? "aside" : "citation";
+  const isEcho = stemsIn(words).some((stem) => clause.includes(stem));
+  return isEcho && isQuotable(words) && !continuation.test(after) ? "citation" : "aside";
 }
 
 function withBracedWords(inlines: readonly Inline[]): readonly Inline[] {
+  let before = "";
+  let role: Role | undefined;
   return inlines.flatMap((inline, at) => {
-    if (inline.kind !== "evidence") return inline;
+    if (inline.kind !== "evidence") {
+      before += inline.text;
+      return inline;
+    }
     const words = inline.text.replaceAll(/^["“]|["”]$/g, "");
+    if (words === "") return [];
     const evidence = isQuotable(words) ? [inline] : [];
-    const previous = inlines.slice(0, at).findLast(({ kind, text }) => kind === "evidence" || /[^ ,;]/.test(text));
-    if (words === "" || (previous?.kind === "evidence" && evidence.length > 0)) return evidence;
-    const role = roleOf(words, wordsOf(inlines.slice(0, at)), inlines[at + 1]?.text ?? "");
+    // Quotations in a row have one role.
+    if (!role || evidence.length === 0 || /[^ ,;]/.test(before))
+      role = roleOf(words, before, inlines[at + 1]?.text ?? "");
+    before = "";
     return role === "citation" ? evidence : [plain(role === "part" ? words : `(${words})`), ...evidence];
   });
 }

@@ -106,14 +106,16 @@ function linesOf(tokens: readonly Token[]): readonly (readonly Token[])[] {
 }
 
 /** `openers` are the two tokens before the inline one. */
-function paragraphsOf({ children }: Token, openers: readonly Token[], context: Context): readonly Content[] {
+function paragraphsOf({ children, content }: Token, openers: readonly Token[], context: Context): readonly Content[] {
   const isIn = (wanted: string): boolean => openers.some(({ type }) => type === wanted);
+  const isAlert = content.startsWith("[!");
   return linesOf(children ?? []).map((tokens) => {
     const inlines = lineOf(tokens, context, isIn("heading_open"));
     const isDisplayed = tokens.length === 1 && tokens[0]?.type === "display_formula" && inlines[0]?.kind === "formula";
     const text = wordsOf(inlines);
     const isQuotation =
       isIn("blockquote_open") &&
+      !isAlert &&
       context.dialect === "model" &&
       !context.isBeyond &&
       inlines.every(({ kind }) => kind !== "evidence") &&

@@ -14,8 +14,8 @@ const inlineRules: Readonly<Record<Dialect, readonly InlineRule[]>> = {
   model: [
     [/\{\{([^{}]*)\}(?:\}|(?=[\s.]|$))/y, "evidence"],
     // Braces that are never closed.
-    [/\{\{(?=[^}]*(?:\{\{|$))/y, "text"],
-    [/\$\$([^$]+)\$\$|\\\[((?=[^\]]*[\\=^_+<>])[^]+?)\\\]/y, "display_formula"],
+    [/\{\{(?=[^}]*?(?:\{\{|$))/y, "text"],
+    [/\$\$([^$]+)\$\$|\\\[((?=[^\]]*?[\\=^_+<>])[^]{1,2000}?)\\\]/y, "display_formula"],
     [/\$ ([^$\n]*[\\=^_+][^$\n]*|\w) \$/y, "formula"],
     // A product, as in "2*f*n".
     [/(?<=[a-z\d)])(\*+)(?=[a-z\d(])/iy, "text"],

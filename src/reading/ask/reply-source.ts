@@ -21,7 +21,9 @@ const opensWithReasoning = new RegExp(
 );
 const laterReasoning = new RegExp(String.raw`^<${reasoningName}>[^]*?</${reasoningName}>`, "gim");
 /** A tag in the middle of a sentence, or in code, is one that the reply is talking about. */
-const loneEnd = new RegExp(String.raw`(?<=^|[.?!。] ?)(?:${reasoningEnd})|(?:${reasoningEnd})(?= *$)`, "im");
+const loneEnd = new RegExp(String.raw`(?<=^|[.?!。] ?|\w)(?:${reasoningEnd})|(?:${reasoningEnd})(?= *$)`, "im");
+/** An analysis with no answer after it is the answer. */
+const onlyAnalysis = /^\s*<analysis>([^]*)<\/analysis>(?=(?:\s*Picture:.*)?\s*$)/i;
 
 /** How reasoning usually opens. Where the prompt supplies the opening tag, nothing else tells it from a reply. */
 const musing =
@@ -44,7 +46,7 @@ function withoutReasoning(text: string, isFinished: boolean): string {
 const citationMark =
   / ?(?:\[cite:[\d,\s–-]+\]|【[^【】\n]*†[^【】\n]*】|\ue200[^\ue201\n]*\ue201|(?:file)?cite(?:turn\d+[a-z]+\d+)+|<grok:render[^]*?<\/grok:render>|:?contentReference\[oaicite:\d+\]\{index=\d+\})|\[cite_(?:start|end)\]/g;
 const wrapperTag =
-  /^ *<(?:answer|response|final|output)>|<\/(?:answer|response|final|output)> *$|<\|\w+\|>\s*$|^<\|\w+\|>/gm;
+  /^ *<(?:answer|response|final|output|remark|commentary)>|<\/(?:answer|response|final|output|remark|commentary)> *$|<\|\w+\|>\s*$|^<\|\w+\|>/gm;
 
 const formLine = /\}\}[.,;]|^\W*(?:Picture|Passage|Idea)\W*:/m;
 
@@ -66,11 +68,17 @@ function unfenced(text: string): string {
   return lines.filter((_, at) => at !== start && at !== closing).join("\n");
 }
 
+/** A tag or a citation mark that is still arriving. */
+const arrivingMark = /(?:<[/|]?[\w:]*| ?\[(?:c|ci|cit|cite[^\]\n]*)?|【[^】\n]*)$/;
+
+/** A model can get stuck on white space, and patterns that scan a run of it take quadratic time. */
+const withoutLongGaps = (text: string): string =>
+  text.replaceAll(/([ \t]{120})[ \t]+/g, "$1").replaceAll(/\n(?:[ \t]*\n){3,}/g, "\n\n\n");
+
 /** Returns the reply's own Markdown, with lines that end in "\n". */
 export function replySource(text: string, isFinished: boolean): string {
-  const lines = text.replaceAll(/\r\n?|[\u2028\u2029]/g, "\n");
-  // A tag or a mark that is still arriving.
-  const settled = isFinished ? lines : lines.replace(/(?:<[/|]?[\w:]*| ?\[(?:c|ci|cit|cite[^\]\n]*)?|【[^】\n]*)$/, "");
+  const lines = withoutLongGaps(text.replaceAll(/\r\n?|[\u2028\u2029]/g, "\n"));
+  const settled = isFinished ? lines.replace(onlyAnalysis, "$1") : lines.replace(arrivingMark, "");
   const reply = unfenced(withoutInvisibles(withoutReasoning(settled.replaceAll(citationMark, ""), isFinished)));
   return editProse(reply, (prose) => prose.replaceAll(wrapperTag, ""))
     .replace(/^\s*\n|^ {1,3}(?=\S)/, "")

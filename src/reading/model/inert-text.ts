@@ -14,7 +14,7 @@ export const withoutInvisibles = (text: string): string =>
 
 /** The start of a comment, of a template's command, of a note's id, and of each form of the private tag. */
 const marks =
-  /%(?=%)|(?<=<)(?:!(?=--)|%)|\^(?=n-)(?<=[\s#]\^)|#(?=(?:[\p{L}\p{M}\p{N}_/-]*\/)?private)|(?<=\[)!(?=private)|(?<!\\)\[(?=\[private)|:(?=:.*(?:private|true|yes|false|no\b))(?<=(?:status|visibility|access|privacy|private|public|tags?):)/giu;
+  /%(?=%)|(?<=<)(?:!(?=--)|%)|\^(?=n-)(?<=[\s#]\^)|#(?=(?:[\p{L}\p{M}\p{N}_/-]*\/)?private)|(?<=\[)!(?=private)|(?<!\\)\[(?=\[private)|:(?<=(?:status|visibility|access|privacy|private|public|tags?):)(?=:.*(?:private|true|yes|false|no\b))/giu;
 
 /** Disarms the marks that count anywhere in a file. Pieces can join up into one, so it takes the finished Markdown. */
 export const withoutMarks = (markdown: string): string => markdown.replaceAll(marks, lookalike);

@@ -100,7 +100,7 @@ test("a question in a paper is answered with evidence, saved, and reopened witho
   const model = scriptedModel([
     [
       "It would never be freed. An old lease is no lock {{a lease that has ",
-      "run out is no lock}}, and <img src=x> it is cheap {{leases cost nothing at all}}.\nPicture: none",
+      "run out is no lock}}, and <img src=x> it is cheap {{leases are cheap for everybody}}.\nPicture: none",
     ],
     "Two values could be chosen.\n1. Suppose T1 gets 107.\nPicture: rule-paxos-B3",
   ]);

@@ -80,19 +80,24 @@ describe("evidence", () => {
   ])("is not found for “%s”", (words) => expect(findEvidence(words, passages, 0)).toBeUndefined());
 
   it.each([
-    ["It waits. The lease is short {{a b c}}, so it is safe.", ["The lease is short"]],
-    ["It waits. The *lease* is short. {{a b c}} So it is safe.", ["The lease is short."]],
-    ["One holds {{a b c}}, and `two` does not {{d e f}} {{g h i}}.", ["One holds", "and two does not"]],
-    ["It is safe, since a lease is short {{a b c}}.", ["a lease is short"]],
-    ["No: it waits because a *lease* is short {{a b c}}.", ["a lease is short"]],
-    ["它很快。它很安全！租约很短{{a b c}}。", ["租约很短"]],
-    ["速いです。短いです。{{a b c}}安全です。", ["短いです。"]],
-    ["यह तेज़ है। यह छोटा है {{a b c}}।", ["यह छोटा है"]],
+    ["It waits. The lease is short {{leases are short}}, so it is safe.", ["The lease is short"]],
+    ["It waits. The *lease* is short. {{leases are short}} So it is safe.", ["The lease is short."]],
+    [
+      "One holds {{only one holds}}, and `two` does not {{two never hold}} {{g h i}}.",
+      ["One holds", "and two does not"],
+    ],
+    ["It is safe, since a lease is short {{leases are short}}.", ["a lease is short"]],
+    ["No: it waits because a *lease* is short {{leases are short}}.", ["a lease is short"]],
+    ["它很快。它很安全！租约很短{{租约很短，很安全}}。", ["租约很短"]],
+    ["速いです。短いです。{{短いです、とても}}安全です。", ["短いです。"]],
+    ["यह तेज़ है। यह छोटा है {{यह छोटा है}}।", ["यह छोटा है"]],
+    ["It is free {{a lease costs nothing}}.", ["It is free (a lease costs nothing)"]],
+    ["A majority survives whenever {{n > 2f}}, so it is safe.", ["A majority survives whenever (n > 2f)"]],
     ["It is drawn from {{a range of values}}.", ["It is drawn from a range of values"]],
-    ["It keeps leases, locks, and logs {{a b c}}.", ["It keeps leases, locks, and logs"]],
+    ["It keeps leases, locks, and logs {{it keeps logs}}.", ["It keeps leases, locks, and logs"]],
     ["It waits. It says “a lease is short” there.", ["It says a lease is short"]],
     ["It waits. It says “a *lease* is `short`” there.", ["It says a lease is short"]],
-    ["It waits. It says “a lease is short {{a b c}}” there.", ["It says a lease is short"]],
+    ["It waits. It says “a lease is short {{leases are short}}” there.", ["It says a lease is short"]],
     ["It says:\n> A lease is always short", ["A lease is always short"]],
     ["It waits. It says 'a lease is short' there.", ["It says a lease is short"]],
   ])("covers only its own clause in: %s", (reply, clauses) => expect(linked(reply)).toEqual(clauses));
@@ -122,7 +127,7 @@ describe("a reply that is still arriving", () => {
 
 describe("a saved answer", () => {
   const reply = `Not in the paper.
-A *lease* takes \`1.6 ms\` {{renewal takes 1.6 ms}}, and is free {{a lease costs nothing at all}}.
+A *lease* takes \`1.6 ms\` {{renewal takes 1.6 ms}}, and is free {{a lease is always free}}.
 1. Ask.
 2. Wait.
 Beyond the paper: Chubby has leases.
@@ -151,7 +156,7 @@ Picture: Figure-1`;
 
   it("reopens as it was shown", () => {
     expect(reopened(saved(reply))).toEqual(
-      JSON.parse(JSON.stringify(readReply(reply, true)).replace("a lease costs nothing at all", "")),
+      JSON.parse(JSON.stringify(readReply(reply, true)).replace("a lease is always free", "")),
     );
   });
 

@@ -18,10 +18,15 @@ import type { AnswerSource } from "../../../../src/webview/session/ask/answer-so
 import { AnswerText } from "../../../../src/webview/session/ask/answer-text";
 import type { EvidenceVisit } from "../../../../src/webview/session/ask/evidence-visit";
 import { ferryPdf } from "../../../papers/ferry";
-import { answers, commentaries } from "../../../papers/model-replies";
+import { ferryReply } from "../../../papers/ferry-commentary";
+import * as replies from "../../../papers/model-replies";
+import { moreAnswers, moreCommentaries } from "../../../papers/more-model-replies";
 import { textOf } from "../../../papers/read-pdf";
 import { openPage } from "../page";
 import { settle } from "../user";
+
+const answers = { ...replies.answers, ...moreAnswers };
+const commentaries = { ...replies.commentaries, ...moreCommentaries };
 
 let passages: PassageFinder;
 beforeAll(async () => void (passages = new PassageFinder(await textOf(ferryPdf()))));
@@ -93,11 +98,15 @@ describe("an answer", () => {
     );
   });
 
+  it("does not take an alert for a quotation of the paper", () => {
+    expect(noteWith(replyTo("an alert"))).not.toContain("not found");
+  });
+
   it("links the claims in a table's cells", () => {
     openPage();
     expect(
       show(reopened(noteWith(replyTo("a table with evidence")))).querySelector("td [role=link]")?.textContent,
-    ).toBe("Final ");
+    ).toBe("Sealed ");
   });
 
   it("typesets each way of writing a formula, but no link in one", async () => {
@@ -178,6 +187,18 @@ describe("a commentary", () => {
 
   it("is found by its passages if its labels are translated, but not in JSON", () => {
     expect([chinese, french, json].map((text) => saved(text).placed.length)).toEqual([3, 3, 0]);
+  });
+
+  it.each(["a greeting and a farewell", "section headings between remarks", "drafts before a lone closing tag"])(
+    "gives its remarks before it has finished, with %s",
+    (name) => expect(readCommentaryReply(commentaries[name]!, false).remarks).toHaveLength(3),
+  );
+
+  it.each(["\n", " ", " \n"])("is read at once although the model got stuck on %j", (gap) => {
+    const text = ferryReply.replace("add to it.", `add to${gap.repeat(80_000 / gap.length)}it.`);
+    const start = performance.now();
+    expect(saved(text).placed).toHaveLength(3);
+    expect(performance.now() - start).toBeLessThan(3000);
   });
 
   it.each(Object.entries(commentaries))("takes no remark back while it arrives with %s", (_, text) => {

@@ -123,8 +123,7 @@ export const firstMoves: FirstMoves<F4Types> = [
       options: [
         {
           label: "Either one",
-          reply:
-            "The buddy is only somebody else's photos, and the XOR only those photos mixed with the moon.",
+          reply: "The buddy is only somebody else's photos, and the XOR only those photos mixed with the moon.",
         },
         "Both",
       ],

@@ -62,13 +62,16 @@ function validOption(option: string | PromptOption): string | PromptOption {
   return { ...option, move: validMove(option.move) };
 }
 
-export function validPrompt(prompt: Prompt | false | undefined): Prompt | undefined {
+/** `sliders` has the ids of the play's sliders. */
+export function validPrompt(prompt: Prompt | false | undefined, sliders: readonly string[]): Prompt | undefined {
   if (!prompt) return undefined;
   if (![prompt.title, prompt.text, prompt.label ?? ""].every(isText))
     throw new Error("A step of “firstMoves” must return { title, text } or undefined.");
   const { options = [], answer = "" } = prompt;
   if (!Array.isArray(options) || !isText(answer))
     throw new Error("In a step of “firstMoves”, “options” must be a list, and “answer” a text.");
+  if (prompt.slider && !sliders.includes(prompt.slider))
+    throw new Error(`There is no slider “${prompt.slider}” in “play.sliders”.`);
   return { ...prompt, move: validMove(prompt.move), ...(prompt.options && { options: options.map(validOption) }) };
 }
 

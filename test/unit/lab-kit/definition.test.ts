@@ -75,6 +75,41 @@ it.each([
   ['play: { moves: () => [{ kind: "cut", links: ["A", "B"] }] }', "needs a valid “links”"],
 ])("reports %s", (fields, problem) => expect(smokeTest(define(fields))?.message).toContain(problem));
 
+describe("a lesson's slider", () => {
+  const valid = 'label: "N", min: 1, max: 5, tell: () => "Done."';
+  const withSliders = (sliders: string, named = "n") =>
+    define(`settings: { n: ["N", 1, 1, 5], on: { title: "On", initial: true } },
+      play: { sliders: { ${sliders} }, firstMoves: [() => ({ title: "T", text: "Drag it.", slider: "${named}" })] }`);
+
+  it.each([
+    [`m: { ${valid} }`, "play.sliders: there is no key “m”"],
+    ["n: true", "play.sliders.n must be an object"],
+    [`n: { ${valid}, steps: 2 }`, "Did you mean “step”?"],
+    [`n: { ${valid}, label: undefined }`, "play.sliders.n needs “label”"],
+    ...["min: undefined", "max: undefined", 'max: "5"', "min: 5", "step: 0"].map((field) => [
+      `n: { ${valid}, ${field} }`,
+      "play.sliders.n needs a “min” below its “max”",
+    ]),
+    [`n: { ${valid}, tell: undefined }`, "play.sliders.n.tell must be a function"],
+    [`n: { ${valid}, settings: { off: true } }`, "play.sliders.n.settings: there is no key “off”"],
+    [`n: { ${valid}, moves: () => undefined }`, "play.sliders.n.moves must be a list of moves"],
+    [`n: { ${valid}, moves: [undefined] }`, "play.sliders.n.moves must be a list of moves"],
+    [`n: { ${valid}, moves: [{ kind: "crash" }] }`, "needs a valid “node”"],
+    [`n: { ${valid}, max: 6 }`, "play.sliders.n: "],
+    [`on: { ${valid} }`, "play.sliders.on: "],
+  ])("is rejected as %s", (sliders, problem) => expect(() => smokeTest(withSliders(sliders))).toThrow(problem));
+
+  it.each([
+    ["n", undefined],
+    ["m", "There is no slider “m” in “play.sliders”."],
+  ])("that a prompt names as %s has the problem %s", (named, problem) => {
+    const lab = withSliders(`n: { ${valid}, moves: [{ kind: "crash", node: "A" }] }`, named);
+    const run = firstRun(lab);
+    lab.play.firstMoves![0]!({ run, setup: modelCheckingSetup(lab), from: 0, cursor: 0 }, true, []);
+    expect(smokeTest(lab)?.message).toBe(problem);
+  });
+});
+
 describe("narration", () => {
   it("names the fields that a step changed if there is no status", () => {
     expect(sentences("status: undefined")[1]).toBe("B receives Vote term=2 log=[1 1] from A. B now has leads = true.");

@@ -71,7 +71,8 @@ function advance<D>(script: LessonScript<D>, position: Position, move: string): 
   if (detour !== "") return move === RETURN ? { at, moves, detour: "" } : strayed;
   const stop = stopAt(script, position);
   const picked = stop.offers.find((_, index) => optionMove(index) === move);
-  const clicked = stop.offers.length === 1 ? stop.offers.find((one) => one.moves === moves + move) : undefined;
+  // A click that begins the only offer makes the rest of its moves too.
+  const clicked = stop.offers.length === 1 ? stop.offers.find((one) => one.moves.startsWith(moves + move)) : undefined;
   const offer = move === ONWARD ? stop.offers[0] : (picked ?? clicked);
   if (offer) return { at: at + 1 + (offer.skips ?? 0), moves: offer.moves, detour, picked };
   return script.isMove(move) && stop.accepts?.(move) ? { at: at + 1, moves: moves + move, detour } : strayed;

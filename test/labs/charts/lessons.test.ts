@@ -204,6 +204,12 @@ describe("the parrot", () => {
     }
   });
 
+  it("goes on when the reader clicks the only word that can follow", () => {
+    const [, second, third] = followed<Writing>(parrots);
+    expect(second!.data.choices).toHaveLength(1);
+    expect(frameOf(parrots, "lesson", second!.moves + wordMove(0)).words).toBe(third!.words);
+  });
+
   it("has no page about a tortoise once the letters are gone", () => {
     const { scraps } = followed<Writing>(parrots).at(-1)!.data;
     expect(scraps.filter(({ page }) => !page).flatMap(({ words }) => words)).toEqual(["tortoise", "well"]);

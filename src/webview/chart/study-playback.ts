@@ -84,13 +84,14 @@ function change(playback: StudyPlayback, changed: StudyState): StudyPlayback {
   return { ...append(playback, changed), ...(isContinued && { past }) };
 }
 
-/** Resumes an animation, or plays on, or at the end plays again. */
+/** Resumes an animation, or plays on, or at the end plays the present finding again. */
 function play(playback: StudyPlayback, next: string | undefined): StudyPlayback {
   const { present, past, mode, replays } = playback;
   if (mode === "paused") return { ...playback, mode: hasPlayback(present) ? "playing" : "waiting" };
+  const start = past.findLastIndex(({ finding }) => finding !== present.finding) + 1;
   const again: StudyPlayback =
-    present.finding.picture?.next && past.length > 0
-      ? { ...seek(playback, 0), mode: "playing" }
+    present.finding.picture?.next && start < past.length
+      ? { ...seek(playback, start), mode: "playing" }
       : { ...playback, mode: "waiting", replays: replays + 1 };
   return step(playback, next, "playing") ?? again;
 }

@@ -20,23 +20,24 @@ export interface ComputedDrawing {
   readonly samples?: CurveSamples | undefined;
 }
 
-/** Returns undefined for a finding that has no picture. */
-export function usePicture(state: StudyState): ComputedDrawing | undefined {
+/** Returns undefined for a finding that has no picture. When `replays` changes, the present data opens afresh. */
+export function usePicture(state: StudyState, replays = 0): ComputedDrawing | undefined {
   const { study, finding } = state;
   const { picture } = finding;
   const scope = scopeOf(state);
   const run = useStudyWork(study, scope, picture && openingTaskOf(state));
   const { key, result } = run.latest ?? {};
   const data = result && "picture" in result ? result.picture : undefined;
-  const shown = useRef<{ scope: string; key: string | undefined; data: unknown; previous: unknown } | undefined>(
+  const opening = `${scope} ${replays}`;
+  const shown = useRef<{ opening: string; key: string | undefined; data: unknown; previous: unknown } | undefined>(
     undefined,
   );
-  const before = shown.current?.scope === scope ? shown.current : undefined;
+  const before = shown.current?.opening === opening ? shown.current : undefined;
   const previous = before?.key === key ? before?.previous : before?.data;
-  shown.current = { scope, key, data, previous };
+  shown.current = { opening, key, data, previous };
   const drawing = useMemo(
     () => (picture && data !== undefined ? pictureDrawing(picture, data, previous) : undefined),
-    [picture, data],
+    [picture, data, previous],
   );
   if (!picture) return undefined;
   const isOpening = previous === undefined;

@@ -22,19 +22,21 @@ const Conclusion = ({ claims }: { readonly claims: readonly string[] }): JSX.Ele
 
 export function WalkthroughView({ playback: { present }, dispatch, shown, isMoving }: TransportProps): JSX.Element {
   const { article = [] } = present;
-  const stop = walkthroughStop(present, shown?.drawing?.next);
   const headline = shown ? headlineOf(shown, isMoving) : { text: claimOf(present), isBusy: false, isPending: false };
   // Until the next drawing arrives, the headline and the suggested move are those of the previous one.
   const isLate = shown !== undefined && (shown.run.isStale || !shown.drawing);
-  const isWaiting = isLate && hasSteps(present);
+  const isComputing = isLate || headline.isBusy;
+  const stop = walkthroughStop(present, shown?.drawing?.next, !isComputing && !isMoving);
+  const hasFailed = shown?.run.failed !== undefined;
+  // A passage is stored for good, and no claim can stand in for the result of changed settings.
+  const isWaiting = (isLate && hasSteps(present)) || (!matchesFinding(present) && !hasFailed && isComputing);
   const goOn = (): void => {
     // A headline might quote what the reader has typed, which must not be stored.
     const { field } = present.finding.picture ?? {};
     const isTyped = field && present.input && present.input.text !== (field.initial ?? "");
-    const claim = matchesFinding(present) ? present.finding.claim : "";
-    const read = isLate || isTyped ? "" : plainText(shown?.drawing?.headline ?? "");
+    const read = isLate || isTyped || hasFailed ? "" : plainText(shown?.drawing?.headline ?? "");
     // The claim outlasts numbers that are still being averaged, unless it would give later moves away.
-    const words = headline.isBusy && !hasSteps(present) ? claim || read : read || claim;
+    const words = read === "" || (headline.isBusy && !hasSteps(present)) ? claimOf(present) : read;
     if (stop && !isWaiting) dispatch({ kind: "change", change: () => stop.take(words) });
   };
   const news =

@@ -9,7 +9,15 @@ import { allFindings, groupFindings } from "../../lab-kit/charts/study-parts";
 import type { Parameter } from "../../lab-kit/lab";
 import type { NextMove } from "../../views/chart/drawing";
 import type { WalkedPassage } from "../../wire/run";
-import { changedSettings, changeSetting, hasSteps, openStudy, type StudyState, withMove } from "./study-state";
+import {
+  changedSettings,
+  changeSetting,
+  hasSteps,
+  openStudy,
+  questionOf,
+  type StudyState,
+  withMove,
+} from "./study-state";
 
 const FINDINGS_MAX = 4;
 /** A numeric setting is tried at one of this many evenly spaced values. */
@@ -32,10 +40,10 @@ type Step = Pick<WalkthroughStop, "after" | "label"> &
 
 export const hasWalkthrough = ({ host, finding }: StudyState): boolean => !host.acts && !finding.picture?.card;
 
-/** Returns the findings to visit, beginning with the one at which the reader came in. */
-function itineraryOf({ host, finding, article = [] }: StudyState): readonly StudyFinding[] {
-  const first = allFindings(host).find(({ id }) => id === article[0]?.finding) ?? finding;
-  return [...new Set([first, ...groupFindings(host).featured])].slice(0, FINDINGS_MAX);
+/** Returns the findings that the reader has seen, in order, including any that they chose from the menu. */
+function visitedFindings({ host, finding, article = [] }: StudyState): readonly StudyFinding[] {
+  const earlier = article.flatMap((passage) => allFindings(host).filter(({ id }) => id === passage.finding));
+  return [...new Set([...earlier, finding])];
 }
 
 /** Returns the next option of a choice, or a number that is well away from the current one but not at the limit. */
@@ -75,14 +83,15 @@ const atOwnSettings = (state: StudyState): StudyState => ({
 });
 
 function stepFrom(state: StudyState, next: NextMove | undefined, isFirst: boolean): Step {
-  const { host, finding } = state;
+  const { host } = state;
   if (next && hasSteps(state)) return { kind: "move", after: "", label: next.label, state: withMove(state, next.move) };
   const tried = isFirst && changedSettings(state).length === 0 ? experiment(state) : undefined;
   if (tried) return tried;
-  const itinerary = itineraryOf(state);
-  const following = itinerary[itinerary.indexOf(finding) + 1];
+  const visited = visitedFindings(state);
+  const following = visited.length < FINDINGS_MAX && groupFindings(host).featured.find((one) => !visited.includes(one));
   if (!following) return { kind: "end", after: "", label: "Sum up", state: atOwnSettings(state) };
-  const label = `Next: ${following.question ?? following.title}`;
+  const question = questionOf(following);
+  const label = question ? `Next: ${question}` : "Next finding";
   return { kind: "finding", after: "", label, state: openStudy(host, { scenario: following.id }) };
 }
 
@@ -94,13 +103,21 @@ export function newsIn({ finding, article = [] }: StudyState, headline: string):
   return headline.startsWith(text) ? headline.slice(text.length).trim() : undefined;
 }
 
-/** `next` is the move that the picture suggests. Returns undefined once the walkthrough is over. */
-export function walkthroughStop(state: StudyState, next: NextMove | undefined): WalkthroughStop | undefined {
-  const { finding, article = [] } = state;
-  if (article.at(-1)?.kind === "end") return undefined;
+/**
+ * `next` is the move that the picture suggests, and `isSettled` whether it has stopped computing and moving. Returns
+ * undefined once the walkthrough is over.
+ */
+export function walkthroughStop(
+  state: StudyState,
+  next: NextMove | undefined,
+  isSettled: boolean,
+): WalkthroughStop | undefined {
+  const { study, finding, article = [] } = state;
   const isFirst = article.at(-1)?.finding !== finding.id;
+  if (!isFirst && article.at(-1)?.kind === "end") return undefined;
   const changes = changedSettings(state).join(", ");
-  const heading = finding.question ?? finding.title;
+  // A finding's title may be a verdict, so it waits for the picture to bear it out.
+  const heading = questionOf(finding) ?? (isSettled && !next ? finding.title : study.title);
   // An entry has introduced the finding with which it opens.
   const before = isFirst && article.length > 0 ? (finding.premise ?? "") : "";
   const title = changes || (isFirst ? heading : "");
@@ -113,4 +130,4 @@ export function walkthroughStop(state: StudyState, next: NextMove | undefined): 
 }
 
 /** Each claim is verified for its finding's own settings, whatever the reader has changed. */
-export const conclusionOf = (state: StudyState): readonly string[] => itineraryOf(state).map(({ claim }) => claim);
+export const conclusionOf = (state: StudyState): readonly string[] => visitedFindings(state).map(({ claim }) => claim);

@@ -5,6 +5,8 @@ import type { TransportProps } from "../ui/transport";
 export interface PlayedPicture {
   readonly moves: string;
   readonly next: NextMove | undefined;
+  /** Whether `next` belongs to an earlier frame, because the one for `moves` is still being computed. */
+  readonly isStale: boolean;
   /** The input of each frame of the picture's one course. Undefined if the moves are the reader's own choices. */
   readonly script: readonly string[] | undefined;
   /** Whether the picture ever suggests a move. */
@@ -17,17 +19,17 @@ export interface PlayedPicture {
   readonly playFrom: (moves: string) => void;
 }
 
-export function transportOf({ moves, next, script, hasSteps, pause, show, playFrom }: PlayedPicture): TransportProps {
+export function transportOf(picture: PlayedPicture): TransportProps {
+  const { moves, next, isStale, script, hasSteps, pause, show, playFrom } = picture;
+  const onward = next && !isStale ? moves + next.move : moves;
   const position = script?.findLastIndex((each) => moves.startsWith(each)) ?? -1;
   const previous = script?.[position] === moves ? script[position - 1] : undefined;
   const back = { press: moves === "" ? undefined : () => show(previous ?? moves.slice(0, -1)) };
-  const forward = hasSteps
-    ? { label: next?.label ?? "Go on", press: next && (() => show(moves + next.move)) }
-    : undefined;
+  const forward = hasSteps ? { label: next?.label ?? "Go on", press: next && (() => show(onward)) } : undefined;
   if (!script) return { play: { action: "replay", press: back.press && (() => show("")) }, back, forward };
   const play: TransportProps["play"] = pause
     ? { action: "pause", press: pause }
-    : { action: next || moves === "" ? "play" : "replay", press: () => playFrom(next ? moves + next.move : "") };
+    : { action: next || moves === "" ? "play" : "replay", press: () => playFrom(next ? onward : "") };
   const timeline = { position, last: script.length - 1, seek: (step: number) => show(script[step] ?? "") };
   return { play, back, timeline, forward };
 }

@@ -30,7 +30,7 @@ function press(state: StudyState): StudyState | undefined {
   const { finding, settings, seed, input = { text: "" } } = state;
   const picture = hasSteps(state) ? finding.picture : undefined;
   const data = picture?.compute(settings, seed, input);
-  return walkthroughStop(state, picture?.next?.(data))?.take(
+  return walkthroughStop(state, picture?.next?.(data), false)?.take(
     picture ? plainText(picture.headline(data)) : finding.claim,
   );
 }
@@ -55,6 +55,12 @@ it.each(testedStudies.filter(isInPalette))("$id has a lesson, to which each pres
     expect(own.parameters.flatMap((one) => validateParameter(one, settings[one.id]!))).toEqual([]);
   }
   for (const { text, after } of end.article!) expect(`${text} ${after}`).toMatch(/^(?!.*undefined)\S/);
+  // A finding's title may be a verdict, and `press` does not wait for the picture to settle.
+  const headings = end.article!.flatMap(({ title, label }) => [title, label.replace("Next: ", "")]);
+  const verdicts = allFindings(study).flatMap(({ title }) =>
+    title.endsWith("?") || title === study.title ? [] : title,
+  );
+  expect(headings.filter((heading) => verdicts.includes(heading))).toEqual([]);
   const visited = new Set(states.map(({ finding }) => finding));
   expect(conclusionOf(end)).toEqual([...visited].map(({ claim }) => claim));
 });
@@ -83,6 +89,19 @@ describe("a derived lesson", () => {
       undefined,
     ]);
   });
+});
+
+it("Play at the end of a later finding replays that finding", () => {
+  const placement = studies.find(({ id }) => id === "placement")!;
+  const other = allFindings(placement).find(({ id }) => id !== "cooling")!;
+  const states = walk(openStudy(placement, { scenario: other.id }));
+  const start = states.findIndex(({ finding }) => finding.id === "cooling");
+  const end = states.findLastIndex(
+    ({ finding, article }) => finding.id === "cooling" && article!.at(-1)!.kind === "move",
+  );
+  const playback = { ...beginPlayback(states[end]!), past: states.slice(0, end) };
+  expect([start > 0, end > start]).toEqual([true, true]);
+  expect(updatePlayback(playback, { kind: "play", next: undefined }).present).toBe(states[start]);
 });
 
 it("a single picture is a figure, which the palette does not list", () => {

@@ -123,6 +123,7 @@ test("a keyboard follows a chart without a written lesson, and a reload keeps th
   expect((await page.locator(".entry.is-running h3").boundingBox())!.y, "the entry's title stays").toBeGreaterThan(0);
   await articleIn(page).getByRole("button", { name: "Try 2" }).press("Enter");
   await live.getByText("Given 2 examples").waitFor();
+  await articleIn(page).locator(".turn-suggestion:not([aria-disabled=true])").waitFor();
   await page.keyboard.press("Enter");
   await live.getByText("look back only 10 words").waitFor();
   await takePicture(page, "lesson-derived-next");

@@ -12,6 +12,7 @@ function after(moves: string, more: Partial<PlayedPicture> = {}) {
     moves,
     script,
     next: following === undefined ? undefined : { label: "Pay", move: following.slice(moves.length) },
+    isStale: false,
     hasSteps: true,
     pause: undefined,
     show: (input) => asked.push(`show ${input}`),
@@ -37,6 +38,13 @@ it("plays on from the middle, replays from the end, and pauses while playing", (
     ["replay", "play "],
     ["pause"],
   ]);
+});
+
+it("does not repeat a move whose frame is still being computed", () => {
+  const { forward, play, asked } = after("abcd", { next: { label: "Pay", move: "d" }, isStale: true });
+  forward?.press?.();
+  play?.press?.();
+  expect(asked).toEqual(["show abcd", "play abcd"]);
 });
 
 it("keeps its buttons at either end, disabled", () => {

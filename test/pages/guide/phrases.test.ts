@@ -160,9 +160,11 @@ test("phrases move the picture both ways", async () => {
   await step("a chart has the same transport as a run", async () => {
     const position = stage.getByRole("slider", { name: "Position in the run" });
     await eventually(() => position.getAttribute("max")).not.toBe("0");
+    // Take over from the text, which may be playing the picture itself.
+    await position.fill("0");
     await stage.getByRole("button", { name: "Play", exact: true }).click();
+    await eventually(() => position.inputValue()).not.toBe("0");
     await stage.getByRole("button", { name: "Pause" }).click();
-    expect(await position.inputValue()).not.toBe("0");
     await position.press("End");
     await stage.getByRole("button", { name: "Replay" }).waitFor();
   });

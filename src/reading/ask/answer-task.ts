@@ -9,16 +9,16 @@ import { replySource } from "./reply-source";
 import { answerRequest, type RequestParts } from "./request";
 import { replyMarkdown } from "./saved-reply";
 import { type Exchange, followingUp, type Limits, pastedModel, type Received, type Task } from "./task";
+import { findTurn, type TurnMark } from "./turn-mark";
 
 export interface AnswerProgress {
-  /** The index of the question in `turnsIn`. */
-  readonly turn: number;
+  readonly turn: TurnMark;
   /** The whole sentences of a reply that was cut off, which the next one continues. */
   readonly start?: string | undefined;
 }
 
 export interface AnswerChange {
-  readonly turn: number;
+  readonly turn: TurnMark;
   readonly question: string;
   readonly answer: SavedAnswer;
 }
@@ -123,9 +123,10 @@ function exchangeFor(
 
 /** Returns a note's text with a new answer. An unfinished answer replaces neither a finished nor a longer one. */
 export function withChange(body: string, { turn, question, answer }: AnswerChange): string {
-  const asked = turnsIn(body)[turn];
-  // If the follow-up was undone meanwhile, its answer would seem to belong to the question before.
+  const index = findTurn(body, turn);
+  const asked = turnsIn(body)[index];
+  // If the question was deleted meanwhile, its answer would seem to belong to another.
   if (!asked) return answer.isUnfinished ? body : withAnswer(withFollowUp(body, collapseWhitespace(question)), answer);
   const isWorse = answer.isUnfinished && (isAnswered(asked) || (asked.answer?.text.length ?? 0) >= answer.text.length);
-  return isWorse ? body : withAnswer(body, answer, turn);
+  return isWorse ? body : withAnswer(body, answer, index);
 }

@@ -54,6 +54,7 @@ type Phase<Progress, Change> =
   /** `isDismissed` is set if the reader has closed a failure, so that another would only bring it back. */
   | { readonly kind: "idle"; readonly isDismissed?: boolean }
   | { readonly kind: "private" }
+  | { readonly kind: "review"; readonly text: string }
   /** `step` is "saving" while the changes so far are being written. */
   | { readonly kind: "preparing"; readonly step: "saving" | "loading" }
   | { readonly kind: "consent"; readonly task: Task<Progress, Change>; readonly list: ModelList }
@@ -96,7 +97,7 @@ export interface ConversationState<Progress, Change> {
 
 /** What the reader does. */
 export type Command<Progress> =
-  /** With `progress`, the conversation starts again from there. */
+  /** With `progress`, the conversation starts again from there, and tries pictures again. */
   | { readonly kind: "ask"; readonly route?: Route; readonly progress?: Progress }
   | { readonly kind: "allow"; readonly model: string }
   | { readonly kind: "paste"; readonly text: string }
@@ -185,12 +186,11 @@ function saveThenPrepare<P, C>(state: ConversationState<P, C>): Step<P, C> {
 function transition<P, C>(state: ConversationState<P, C>, event: ConversationEvent<P, C>): Step<P, C> {
   const { phase, route } = state;
   switch (event.kind) {
-    case "ask":
-      return [
-        isBusy(state)
-          ? state
-          : prepare({ ...state, progress: event.progress ?? state.progress, isInChat: false }, event.route ?? "usual"),
-      ];
+    case "ask": {
+      if (isBusy(state)) return [state];
+      const afresh = event.progress && { progress: event.progress, limits: { ...state.limits, takesPictures: true } };
+      return [prepare({ ...state, ...afresh, isInChat: false }, event.route ?? "usual")];
+    }
     case "allow": {
       if (phase.kind !== "consent") return [state];
       const allowing = enter(
@@ -214,6 +214,7 @@ function transition<P, C>(state: ConversationState<P, C>, event: ConversationEve
     case "close":
       return [enter(breakOff(state), { kind: "idle", isDismissed: phase.kind === "failed" })];
     case "subjectChanged":
+      if (phase.kind === "review") return [enter(state, { kind: "idle" })];
       // The request that waits to be copied may have become private.
       return [phase.kind === "copy" ? prepare(state, route === "copy" ? route : "choose") : state];
     case "modelsChanged":
@@ -260,7 +261,7 @@ function fail<P, C>(state: ConversationState<P, C>, failure: Failure): Conversat
 
 /** Sends the task's request if the reader has agreed to that, and otherwise offers the models or a chat. */
 function proceed<P, C>(before: ConversationState<P, C>, task: Prepared<P, C>, list: ModelList): Step<P, C> {
-  if (task.kind === "private") return [enter(before, task)];
+  if (task.kind === "private" || task.kind === "review") return [enter(before, task)];
   if (task.kind === "done")
     return [enter({ ...before, unsaved: [...before.unsaved, ...task.changes] }, { kind: "idle" })];
   const state = { ...before, progress: task.progress };

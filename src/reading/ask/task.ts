@@ -73,6 +73,8 @@ export interface Task<Progress, Change> {
 export type Prepared<Progress, Change> =
   | Task<Progress, Change>
   | { readonly kind: "private" }
+  /** The reader's text may hold more than they meant to send, so they must see it first. */
+  | { readonly kind: "review"; readonly text: string }
   | { readonly kind: "done"; readonly changes: readonly Change[] };
 
 /** The author of a reply that the reader has pasted. */

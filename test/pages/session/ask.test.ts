@@ -280,6 +280,21 @@ test("the box asks about the selection or the paper, and a figure is sent withou
   expect(ink).toEqual({ isDrawn: true, isYellow: false });
 });
 
+test("in a short window, a paper without remarks shows the box and has it in its menu", async () => {
+  // A scan gets no offer of a commentary either.
+  const scan = makePdf([[{ kind: "picture", x: 0, y: 0, width: 612, height: 792 }]], { fax: true });
+  const { page } = await openReadIt(sessionFrom(shown.replace(/ +remarks: .*\n/, "")), scan, { viewport });
+  await page.getByRole("button", { name: "Pane options" }).waitFor();
+  expect(await page.locator(".explain-offer").count()).toBe(0);
+  const box = page.locator(".question-box");
+  expect(await box.evaluate((element) => getComputedStyle(element).opacity)).toBe("1");
+  const [pane, foot] = await Promise.all([page.locator(".beside").boundingBox(), box.boundingBox()]);
+  expect(pane!.y + pane!.height).toBeLessThanOrEqual(foot!.y + 1);
+  await page.getByRole("button", { name: "Pane options" }).click();
+  await page.getByRole("menuitem", { name: "Ask about this paper" }).click();
+  await box.locator("input:focus").waitFor();
+});
+
 test("a request has the session's remarks, but none of its own prose", async () => {
   const prose =
     "Why must a lease expire? Because Zqferry lost its ledger when a lease did not expire, and nobody could take the lock for a week.";

@@ -6,6 +6,7 @@ import { isBusy } from "../../../reading/ask/conversation";
 import { isOwnPicture, pictureOf } from "../../../reading/ask/pictures";
 import { readReply } from "../../../reading/ask/reply";
 import { readSavedReply } from "../../../reading/ask/saved-reply";
+import { findTurn } from "../../../reading/ask/turn-mark";
 import { blankQuestion, isAnswered, literalText, turnsIn } from "../../../reading/model/asked-question";
 import { castsFor } from "../../../reading/model/scene";
 import type { PathStep } from "../../../reading/path/path";
@@ -28,6 +29,7 @@ import { EvidenceVisit } from "./evidence-visit";
 import { PhaseView } from "./phase-view";
 import type { Question } from "./question";
 import { QuestionBox } from "./question-box";
+import { QuestionReview } from "./question-review";
 import { RelatedList } from "./related-list";
 
 export interface AnswerProps extends Pick<StepProps<PathStep>, "path" | "progress" | "update" | "host"> {
@@ -58,7 +60,7 @@ export function AnswerPane(props: AnswerProps): JSX.Element {
   const [chosen, choose] = useState<{ readonly index: number; readonly of: number }>();
   const open = chosen?.of === turns.length ? chosen.index : turns.length - 1;
   const turn = turns[open] ?? turns[0];
-  const isAsked = phase.kind !== "idle" && progress.turn === open;
+  const isAsked = phase.kind !== "idle" && findTurn(note.body, progress.turn) === open;
   const writing = isAsked && phase.kind === "writing" ? phase : undefined;
   const saved = useMemo(() => turn.answer && readSavedReply(turn.answer.text), [turn.answer?.text]);
   const reply = writing ? readReply(continued(progress, writing.text), false) : saved;
@@ -81,10 +83,7 @@ export function AnswerPane(props: AnswerProps): JSX.Element {
   const stop = (): void => conversation.dispatch({ kind: "stop" });
   const items = useConsentItems(host, source?.consentKey, stop);
   const paper = useStore(host.papers.loads).get(place ?? "")?.paper;
-  const followUp =
-    isOwn && (turns[0].answer ?? writing)
-      ? { note: note.id, ask: (text: string) => question.followUp(text) }
-      : undefined;
+  const followUp = isOwn && (turns[0].answer ?? writing) ? (text: string) => question.followUp(text) : undefined;
   const { answer } = turn;
   return (
     <section class="answer-pane" aria-label="Your question" tabIndex={-1} ref={root}>
@@ -109,6 +108,9 @@ export function AnswerPane(props: AnswerProps): JSX.Element {
         {titles.slice(0, open + 1)}
         <RelatedList {...{ question, source, visit }} text={turn.question} isFolded={reply !== undefined} />
         <div aria-live="polite" aria-busy={isBusy(state)}>
+          {isAsked && phase.kind === "review" && (
+            <QuestionReview text={phase.text} approve={(text) => question.approve(text)} />
+          )}
           {reply && (
             <AnswerText {...{ reply, basis, source, visit }} isWriting={!!writing} isUnfinished={!isAnswered(turn)} />
           )}
@@ -136,7 +138,11 @@ export function AnswerPane(props: AnswerProps): JSX.Element {
       </div>
       {(followUp ?? paper) && (
         <footer class="answer-foot">
-          <QuestionBox {...{ host, paper, followUp }} stop={isBusy(state) ? stop : undefined} />
+          <QuestionBox
+            {...{ host, paper, followUp }}
+            note={isOwn ? question.note.id : undefined}
+            stop={isBusy(state) ? stop : undefined}
+          />
         </footer>
       )}
       <WayBack visit={visit} />

@@ -31,6 +31,7 @@ export function PhaseView<P, C>({ conversation, kept, privacyNotice }: ViewProps
   switch (phase.kind) {
     case "idle":
     case "writing":
+    case "review":
       return null;
     case "preparing":
       return <p class="answer-waiting">Reading the paper</p>;
@@ -141,9 +142,7 @@ function Consent<P, C>({ conversation, phase }: PhaseProps<P, C, "consent">): JS
       <p>
         With each request on this paper, your editor’s “{model.vendor}” provider gets{" "}
         <ContentsText {...task.contents} />.{" "}
-        {model.takesPictures &&
-          (hasPaper || neededCrops.length > 0) &&
-          "It also gets pictures of the figures, areas and formulas concerned. "}
+        {model.takesPictures && "It also gets pictures of the figures, areas and formulas concerned. "}
         {request && `This request is ${sizeOf(request)}. `}
         Your notes and highlights are never sent.
       </p>

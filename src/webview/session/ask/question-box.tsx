@@ -15,8 +15,11 @@ interface Props {
   readonly host: PathHost;
   /** The paper that is on screen. */
   readonly paper: PaperController | undefined;
-  /** Set below an answer. `note` is its note's id. */
-  readonly followUp?: { readonly note: string; readonly ask: (question: string) => void } | undefined;
+  /** The id of the note whose question is above the box. */
+  readonly note?: string | undefined;
+  /** Set below an answer. */
+  readonly followUp?: ((question: string) => void) | undefined;
+  readonly isBesideRemarks?: boolean;
   /** Set while a reply is arriving. */
   readonly stop?: (() => void) | undefined;
 }
@@ -35,10 +38,10 @@ function askInPaper(host: PathHost, paper: PaperController, location: NoteLocati
 export const focusQuestionBox = (): void =>
   void requestAnimationFrame(() => document.querySelector<HTMLElement>(".question-box > input")?.focus());
 
-export function QuestionBox({ host, paper, followUp, stop }: Props): JSX.Element {
+export function QuestionBox({ host, paper, note, followUp, isBesideRemarks, stop }: Props): JSX.Element {
   const { drafts } = host;
   useStore(drafts);
-  const draft = { type: "question", key: followUpKey(followUp?.note ?? paper?.host.reading) } as const;
+  const draft = { type: "question", key: followUpKey(note ?? paper?.host.reading) } as const;
   const typed = drafts.get(draft.type, draft.key)?.text ?? "";
   const setTyped = (text: string): void => void (text === "" ? drafts.discard(draft) : drafts.put({ ...draft, text }));
   const root = useRef<HTMLDivElement>(null);
@@ -56,7 +59,7 @@ export function QuestionBox({ host, paper, followUp, stop }: Props): JSX.Element
   const submit = (): void => {
     const text = collapseWhitespace(typed);
     if (text === "" && !passage) return;
-    if (followUp && !passage) followUp.ask(text);
+    if (followUp && !passage) followUp(text);
     else if (paper) askInPaper(host, paper, passage ?? onPage(paper.viewer.view.page), text);
     setTyped("");
     setPassage(undefined);
@@ -67,7 +70,7 @@ export function QuestionBox({ host, paper, followUp, stop }: Props): JSX.Element
   };
   const subject = passage ? "about the selection" : followUp ? "a follow-up" : "about this paper";
   return (
-    <div class="question-box" ref={root}>
+    <div class={isBesideRemarks ? "question-box beside-remarks" : "question-box"} ref={root}>
       {passage && (
         <span class="question-passage">
           <q>{passage.quote.exact}</q>

@@ -23,6 +23,7 @@ export class QuestionNote {
   readonly service: NoteService;
   #note: Note;
   #wasSaved: boolean;
+  #copyId = newNoteId();
 
   constructor(service: NoteService, asked: Note) {
     this.service = service;
@@ -43,6 +44,12 @@ export class QuestionNote {
   /** The text of a save that has failed, which waits in an editor. */
   get #unsaved(): string | undefined {
     return this.service.state.editors.find(({ draft, failure }) => failure && draft.key === this.#note.id)?.draft.text;
+  }
+
+  /** The id under which answers are saved, even before a shared question has its personal copy. */
+  get id(): string {
+    const saved = this.#saved;
+    return saved && !isPersonal(saved) ? this.#copyId : this.#note.id;
   }
 
   get current(): Note {
@@ -75,9 +82,9 @@ export class QuestionNote {
       const base = { kind: saved.kind, body: saved.body };
       return void this.service.submit({ kind: "edit", id: saved.id, fields, base }, wording);
     }
-    const { id, target, citation } = saved ?? this.#note;
+    const { target, citation } = saved ?? this.#note;
     const copy = {
-      id: saved ? newNoteId() : id,
+      id: this.id,
       kind: "note",
       done: false,
       body,
@@ -87,6 +94,7 @@ export class QuestionNote {
       audience: "personal",
     } as const;
     this.#note = { ...copy, created: "", modified: "" };
+    this.#copyId = newNoteId();
     void this.service.submit(
       { kind: "add", note: copy },
       saved ? { name, status: "Saved in a personal note." } : wording,

@@ -7,6 +7,7 @@ import { isBusy } from "../../../reading/ask/conversation";
 import { isRefusal } from "../../../reading/ask/failures";
 import { readSavedReply } from "../../../reading/ask/saved-reply";
 import type { Crop, Prepared } from "../../../reading/ask/task";
+import { findTurn, markTurn } from "../../../reading/ask/turn-mark";
 import { blankQuestion, lastTurnIn, literalText, turnsIn, withFollowUp } from "../../../reading/model/asked-question";
 import { itemNamed } from "../../../reading/papers/mentions";
 import { floatsCitedIn } from "../../../reading/papers/reference";
@@ -53,6 +54,8 @@ export class Question {
   latestSource: AnswerSource | undefined;
   /** Stops following the note. */
   readonly dispose: () => void;
+  /** The note's first question when the reader last asked or reviewed it, and the text that they chose to send. */
+  #approved: { readonly written: string; readonly sent: string } | undefined;
 
   constructor(
     readonly note: QuestionNote,
@@ -61,7 +64,7 @@ export class Question {
   ) {
     this.reading = readingOf(note.current, path, host);
     this.conversation = new Conversation(host, {
-      start: { turn: turnsIn(note.current.body).length - 1 },
+      start: { turn: markTurn(note.current.body) },
       prepare: (progress) => this.#prepare(progress),
       save: async (changes) => this.#save(changes),
       draw: (crops) => drawCrops(crops, this.latestSource, note.current),
@@ -87,8 +90,30 @@ export class Question {
   }
 
   /** Asks one of the note's questions afresh. By default, that is the last. */
-  ask(turn = turnsIn(this.note.current.body).length - 1): void {
-    if (this.note.isOwn) this.conversation.dispatch({ kind: "ask", progress: { turn } });
+  ask(index?: number): void {
+    if (!this.note.isOwn) return;
+    const { body } = this.note.current;
+    const [{ question, answer }] = turnsIn(body);
+    if (!answer) this.#approved = { written: question, sent: question };
+    this.conversation.dispatch({ kind: "ask", progress: { turn: markTurn(body, index) } });
+  }
+
+  /** Goes on with the text that the reader has reviewed. */
+  approve(sent: string): void {
+    const { phase, route } = this.conversation.state;
+    if (phase.kind !== "review") return;
+    this.#approved = { written: phase.text, sent };
+    this.conversation.dispatch({ kind: "ask", route });
+  }
+
+  /**
+   * Returns what was asked, without the lines that the reader has since added below it. A note does not record where
+   * its question ends, so this is undefined for one of several lines that was asked before the pane opened.
+   */
+  #asked(written: string): string | undefined {
+    const approved = this.#approved;
+    if (approved && `${written}\n`.startsWith(`${approved.written}\n`)) return approved.sent;
+    return written.includes("\n") ? undefined : written;
   }
 
   /** Saves the question before it is sent, so that a failure cannot lose it. */
@@ -101,17 +126,22 @@ export class Question {
   async #prepare(progress: AnswerProgress): Promise<Prepared<AnswerProgress, AnswerChange>> {
     const { editor } = this.host;
     const note = this.note.current;
-    const { body, target, citation, answers } = note;
-    const verdict = await editor?.("isPrivateQuestion", { body, target, citation, answers, reading: this.reading });
-    const turns = turnsIn(body);
-    const { question: written, answer } = turns[progress.turn] ?? {};
+    const { target, citation, answers } = note;
+    const turns = turnsIn(note.body);
+    const index = findTurn(note.body, progress.turn);
+    const written = turns[index]?.question;
     if (!written) return { kind: "done", changes: [] };
-    // Once a question has an answer, the reader may have added notes of their own below its first paragraph.
-    const asked = (text: string): string => text.split(/\n\s*\n/)[0] ?? "";
-    const question = answer && !answer.isUnfinished ? asked(written) : written;
+    const question = index === 0 ? this.#asked(written) : written;
+    // The reader may have typed something private during a review.
+    const body = question === undefined || note.body.includes(question) ? note.body : `${question}\n\n${note.body}`;
+    const verdict = await editor?.("isPrivateQuestion", { body, target, citation, answers, reading: this.reading });
     // “Explain this” means nothing without its passage.
     const needsOwnProse = verdict?.isOnOwnProse && question === blankQuestion;
-    if (isPrivateNote(note) || verdict?.isPrivate || needsOwnProse) return { kind: "private" };
+    if (isPrivateNote({ ...note, body }) || verdict?.isPrivate || needsOwnProse) {
+      this.#approved = undefined;
+      return { kind: "private" };
+    }
+    if (question === undefined) return { kind: "review", text: written };
     const [source, { context: related }, { language } = {}] = await Promise.all([
       this.source(),
       this.related(question),
@@ -121,10 +151,10 @@ export class Question {
     const { title, consentKey, pdf, page, find } = source;
     const menu = source.menu.filter(({ description }) => !verdict?.ownRules?.includes(description));
     const earlier = turns
-      .slice(0, progress.turn)
+      .slice(0, index)
       .flatMap(({ question: before, answer: saved }) =>
         saved && !isRefusal(literalText(saved.text))
-          ? { question: asked(before), reply: readSavedReply(saved.text) }
+          ? { question: this.#asked(before) ?? before.replace(/\n.*/s, ""), reply: readSavedReply(saved.text) }
           : [],
       );
     const paper = pdf && { text: pdf.passages.paper, labels: pdf.labels };
@@ -139,7 +169,7 @@ export class Question {
         const found = find(words);
         return found && { page: pdf.labels.labelOf(found.page), words: found.words };
       });
-    return answerTask({ consentKey, parts, cite }, progress);
+    return answerTask({ consentKey, parts, cite }, { ...progress, turn: markTurn(note.body, index) });
   }
 
   /** Returns the area or the formulas that the note is on, and the figures that the texts name. */

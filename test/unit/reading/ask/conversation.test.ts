@@ -1,7 +1,12 @@
 // The conversation's state machine, with the real tasks, in a world that answers its effects in any order.
 import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
-import { type AnswerChange, answerTask, withChange } from "../../../../src/reading/ask/answer-task";
+import {
+  type AnswerChange,
+  type AnswerProgress,
+  answerTask,
+  withChange,
+} from "../../../../src/reading/ask/answer-task";
 import { writeRemark } from "../../../../src/reading/ask/commentary-reply";
 import { type CommentaryChange, commentaryTask, noProgress } from "../../../../src/reading/ask/commentary-task";
 import {
@@ -16,7 +21,8 @@ import {
 } from "../../../../src/reading/ask/conversation";
 import type { RequestParts } from "../../../../src/reading/ask/request";
 import { lengthOfRequest, type ModelRequest, type Prepared } from "../../../../src/reading/ask/task";
-import { turnsIn, withAnswer, withFollowUp } from "../../../../src/reading/model/asked-question";
+import { findTurn, markTurn } from "../../../../src/reading/ask/turn-mark";
+import { isAnswered, turnsIn, withAnswer, withFollowUp } from "../../../../src/reading/model/asked-question";
 import { PassageFinder } from "../../../../src/reading/papers/passages";
 import { withAddition } from "../../../../src/reading/remarks/commentary-file";
 import { island } from "../../../papers/island";
@@ -48,6 +54,8 @@ class World<P, C> {
   isDiskFull = false;
   readonly consents = new Map<string, string>();
   readonly sent: ModelRequest[] = [];
+  /** The changes that were given up by closing a failure to save them. The reader is told each time. */
+  readonly givenUp: C[] = [];
   /** The effects whose results have not arrived. */
   pending: (() => void)[] = [];
   /** The reply that is arriving. */
@@ -64,6 +72,10 @@ class World<P, C> {
   handle(event: ConversationEvent<P, C>): this {
     if (!isBusy(this.state) && ["ask", "allow"].includes(event.kind)) this.#unasked.clear();
     const [state, ...effects] = update(this.state, event);
+    if (effects.some(({ kind }) => kind === "announce")) {
+      expect(this.state.phase, "only the reader gives changes up").toMatchObject({ isDismissed: true });
+      this.givenUp.push(...this.state.unsaved);
+    }
     this.state = state;
     for (const effect of effects) this.#perform(effect, state.attempt);
     return this;
@@ -137,6 +149,50 @@ class World<P, C> {
   }
 }
 
+const weights = {
+  chunk: 24,
+  result: 14,
+  proceed: 10,
+  stop: 1,
+  close: 2,
+  reload: 1,
+  replace: 1,
+  withdraw: 1,
+  disk: 2,
+  error: 1,
+  edit: 1,
+};
+const action = fc.oneof(...Object.entries(weights).map(([name, weight]) => ({ arbitrary: fc.constant(name), weight })));
+const script = fc.array(fc.tuple(action, fc.nat(150)), { minLength: 40, maxLength: 120, size: "max" });
+
+function actionsOn<P, C>(world: World<P, C>, replyTo: (request: ModelRequest) => string) {
+  const written = new WeakMap<object, number>();
+  const write = (length: number): void => {
+    const { reply } = world;
+    if (!reply) return;
+    const from = written.get(reply) ?? 0;
+    const text = replyTo(reply.request).slice(from, from + length);
+    written.set(reply, from + length);
+    world.receive({ text, end: text === "" ? { model: "Oracle" } : undefined });
+  };
+  const proceed = (): unknown =>
+    world.handle(world.state.phase.kind === "consent" ? { kind: "allow", model: oracle.id } : { kind: "ask" });
+  const actions: Record<string, (number: number) => unknown> = {
+    chunk: (length) => write(length + 1),
+    result: (index) => world.pending.splice(index % (world.pending.length || 1), 1)[0]?.(),
+    proceed,
+    stop: () => world.handle({ kind: "stop" }),
+    close: () => world.handle({ kind: "close" }),
+    reload: () => world.reload(),
+    replace: () => (world.paper += "+"),
+    withdraw: () => world.consents.clear(),
+    disk: () => (world.isDiskFull = !world.isDiskFull),
+    error: () =>
+      world.receive({ text: "", end: { model: "Oracle", error: { name: "", code: "", message: "Overloaded" } } }),
+  };
+  return { actions, write, proceed };
+}
+
 describe("a commentary", () => {
   const setting = { passages, labels, figures: [], steps: [] };
   const cases = [...passages.paper.text.matchAll(/in case (\d{3})\./g)]
@@ -182,53 +238,19 @@ describe("a commentary", () => {
   }
 
   it("has every counted remark in its file, and sends nothing twice or without consent, whatever happens", async () => {
-    const weights = {
-      chunk: 24,
-      result: 14,
-      proceed: 10,
-      stop: 1,
-      close: 1,
-      reload: 1,
-      replace: 1,
-      withdraw: 1,
-      disk: 2,
-      error: 1,
-    };
-    const action = fc.oneof(
-      ...Object.entries(weights).map(([name, weight]) => ({ arbitrary: fc.constant(name), weight })),
-    );
-    const script = fc.array(fc.tuple(action, fc.nat(150)), { minLength: 40, maxLength: 120, size: "max" });
     let overlaps = 0;
+    let dismissals = 0;
     const run = (steps: readonly (readonly [string, number])[], maxInputTokens: number): void => {
       const { world, file, inFile } = open();
       world.models = [{ ...oracle, maxInputTokens }];
-      const written = new WeakMap<object, number>();
-      const write = (length: number): void => {
-        const { reply } = world;
-        if (!reply) return;
-        const from = written.get(reply) ?? 0;
-        const text = replyTo(reply.request).slice(from, from + length);
-        written.set(reply, from + length);
-        world.receive({ text, end: text === "" ? { model: "Oracle" } : undefined });
-      };
-      const proceed = (): unknown =>
-        world.handle(world.state.phase.kind === "consent" ? { kind: "allow", model: oracle.id } : { kind: "ask" });
-      const actions: Record<string, (number: number) => unknown> = {
-        chunk: (length) => write(length + 1),
-        result: (index) => world.pending.splice(index % (world.pending.length || 1), 1)[0]?.(),
-        proceed,
-        stop: () => world.handle({ kind: "stop" }),
-        // Closing a failure to save gives the remarks up, which the reader is told.
-        close: () => world.state.phase.kind !== "failed" && world.handle({ kind: "close" }),
-        reload: () => world.reload(),
-        replace: () => (world.paper += "+"),
-        withdraw: () => world.consents.clear(),
-        disk: () => (world.isDiskFull = !world.isDiskFull),
-        error: () =>
-          world.receive({ text: "", end: { model: "Oracle", error: { name: "", code: "", message: "Overloaded" } } }),
-      };
+      const { actions, write, proceed } = actionsOn(world, replyTo);
       for (const [name, number] of steps) {
         actions[name]?.(number);
+        // The page discards a commentary's conversation once it is closed and has nothing to save.
+        if (world.givenUp.splice(0).length > 0) {
+          dismissals++;
+          world.reload();
+        }
         const { progress, unsaved, savingCount } = world.state;
         if (savingCount > 0 && unsaved.length > savingCount) overlaps++;
         if (unsaved.length === 0)
@@ -250,6 +272,7 @@ describe("a commentary", () => {
       endOnFailure: true,
     });
     expect(overlaps, "remarks that arrived during a save").toBeGreaterThan(20);
+    expect(dismissals, "failures to save that were closed").toBeGreaterThan(0);
   });
 
   it("needs new consent once the PDF is replaced, even between two of its parts", () => {
@@ -325,10 +348,11 @@ describe("a commentary", () => {
 describe("an answer", () => {
   function open(body = "Why?", parts: Partial<RequestParts> = {}) {
     const note = { body };
-    const world = new World<{ turn: number; start?: string | undefined }, AnswerChange>({
-      start: { turn: turnsIn(body).length - 1 },
+    const world = new World<AnswerProgress, AnswerChange>({
+      start: { turn: markTurn(body) },
       prepare: (progress, consentKey) => {
-        const question = turnsIn(note.body)[progress.turn]?.question ?? "";
+        const question = turnsIn(note.body)[findTurn(note.body, progress.turn)]?.question;
+        if (!question) return { kind: "done", changes: [] };
         const usual = { title: "Locks", paper: { text: passages.paper, labels }, menu: [], related: [], passage: "" };
         return answerTask(
           { consentKey, cite: undefined, parts: { ...usual, crops: [], earlier: [], question, ...parts } },
@@ -339,9 +363,86 @@ describe("an answer", () => {
     });
     return {
       world,
+      note,
       answers: () => turnsIn(note.body).map(({ answer }) => answer && answer.text + (answer.isUnfinished ? "…" : "")),
     };
   }
+
+  /** Returns a note's text. Each turn is a question and its answer, joined by a space. */
+  const noteWith = (turns: readonly string[]): string =>
+    turns.reduce((body, turn) => {
+      const [question = "", text = ""] = turn.split(" ");
+      return withAnswer(body ? withFollowUp(body, question) : question, { model: "Oracle", text });
+    }, "");
+  const withoutFirstTurn = (body: string): string => body.slice(Math.max(0, body.indexOf("**Follow-up:**", 1)));
+
+  it("is saved under its own question and harms no other, whatever happens", async () => {
+    const turns = ["Why? Old.", "When? Old.", "How? Old."];
+    const nameIn = (text: string): string => /(\w+)\?/.exec(text)?.[1] ?? "";
+    const replyFor = (name: string): string => `${name} is a fair question. ${"A lease expires. ".repeat(8)}It must.`;
+    const replyTo = ({ messages: [first] }: ModelRequest): string =>
+      replyFor(nameIn(first?.text.split("<question>")[1] ?? ""));
+    const seen = { moves: 0, dismissals: 0 };
+    const run = (steps: readonly (readonly [string, number])[], index: number): void => {
+      const { world, note } = open(noteWith(turns));
+      const { actions, write, proceed } = actionsOn(world, replyTo);
+      const askAgain = (at: number): unknown =>
+        world.handle({ kind: "ask", progress: { turn: markTurn(note.body, at) } });
+      askAgain(index);
+      actions["edit"] = () => {
+        if (world.reply) seen.moves++;
+        note.body = withoutFirstTurn(note.body);
+      };
+      for (const [name, number] of steps) {
+        actions[name]?.(number);
+        for (const turn of turnsIn(note.body)) {
+          expect(isAnswered(turn)).toBe(true);
+          expect(["Old.", replyFor(nameIn(turn.question))]).toContain(turn.answer?.text);
+        }
+      }
+      seen.dismissals += world.givenUp.length;
+      world.isDiskFull = false;
+      world.settle().handle({ kind: "close" }).settle();
+      note.body = noteWith(turns);
+      askAgain(index);
+      if (world.settle().state.phase.kind === "consent") proceed();
+      world.settle();
+      write(10_000);
+      write(1);
+      expect([world.settle().state.phase.kind, turnsIn(note.body)[index]?.answer?.text]).toEqual([
+        "idle",
+        replyFor(nameIn(turns[index] ?? "")),
+      ]);
+    };
+    await fc.assert(fc.property(script, fc.nat(2), run), { seed: 7, numRuns: 120, endOnFailure: true });
+    expect(seen.moves, "questions deleted during a reply").toBeGreaterThan(5);
+    expect(seen.dismissals, "failures to save that were closed").toBeGreaterThan(0);
+  });
+
+  it.each([
+    ["the first is deleted", "A? a,B? b,C? c", withoutFirstTurn, "New.,c"],
+    ["it is deleted", "A? a,B? b,C? c", () => noteWith(["A? a", "C? c"]), "a,c,New."],
+    ["it is reworded", "A? a,B? b,C? c", (body: string) => body.replace("B?", "D?"), "a,New.,c"],
+    ["it has a twin, and the first is deleted", "A? a,B? b,B? c", withoutFirstTurn, "New.,c"],
+    ["it is deleted, but its twin is not", "A? a,B? b,B? c", () => noteWith(["A? a", "B? c"]), "a,c,New."],
+  ])("to the second question replaces no other if %s", (_, turns, edit, expected) => {
+    const { world, note, answers } = open(noteWith(turns.split(",")));
+    world
+      .handle({ kind: "ask", progress: { turn: markTurn(note.body, 1) } })
+      .settle()
+      .allow();
+    note.body = edit(note.body);
+    world.answer("New.");
+    expect(answers().join()).toBe(expected);
+  });
+
+  it("to a new question has its picture, although the last one's was not accepted", () => {
+    const { world, note } = open("Why?", { crops: [{ kind: "note" }] });
+    world.ask().allow().answer("", "Could not fetch the image").ask().answer("Because.");
+    note.body = withFollowUp(note.body, "When?");
+    world.handle({ kind: "ask", progress: { turn: markTurn(note.body) } }).settle();
+    expect(world.sent.map(({ crops }) => crops.length)).toEqual([1, 0, 1]);
+  });
 
   it("that is Copilot's refusal is not saved", () => {
     const { world, answers } = open();
@@ -376,18 +477,18 @@ describe("an answer", () => {
 
   it("can be asked for again in any turn, and stays until the new one is whole", () => {
     const first = withAnswer("Why?", { model: "Oracle", text: "Old." });
-    const { world, answers } = open(
+    const { world, note, answers } = open(
       withAnswer(withFollowUp(withFollowUp(first, "When?"), "How?"), { model: "Oracle", text: "So." }),
     );
     world
-      .handle({ kind: "ask", progress: { turn: 0 } })
+      .handle({ kind: "ask", progress: { turn: markTurn(note.body, 0) } })
       .settle()
       .allow();
     world.receive({ text: "Something much longer" }).handle({ kind: "stop" }).settle();
     expect(answers()).toEqual(["Old.", undefined, "So."]);
     world.ask().answer("New.");
     world
-      .handle({ kind: "ask", progress: { turn: 1 } })
+      .handle({ kind: "ask", progress: { turn: markTurn(note.body, 1) } })
       .settle()
       .answer("Soon.");
     expect(answers()).toEqual(["New.", "Soon.", "So."]);

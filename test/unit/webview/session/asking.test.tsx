@@ -8,11 +8,12 @@ import type { PaneQuestion } from "../../../../src/webview/pane/state";
 import { createStore } from "../../../../src/webview/platform/store";
 import { AnswerPane, type AnswerProps } from "../../../../src/webview/session/ask/answer-pane";
 import { PageConversations } from "../../../../src/webview/pages/session/page-conversations";
+import { consentKeyOf } from "../../../../src/webview/session/ask/consent";
 import { openQuestion } from "../../../../src/webview/session/ask/question";
 import { browserNotes } from "../../../../src/webview/site/browser-notes";
 import type { Note } from "../../../../src/wire/note";
 import { MemoryStorage, openTab } from "../../drafts/memory-storage";
-import { controlNames, focusedName, openUser, settle } from "../user";
+import { control, controlNames, focusedName, openUser, settle } from "../user";
 
 let lastId = 0;
 const noteOf = (fields: Partial<Note>): Note => ({
@@ -50,13 +51,15 @@ function openSession(notes: readonly Note[], verdict = {}) {
   };
   const question = createStore<PaneQuestion | undefined, PaneQuestion | undefined>(undefined, (_, next) => next);
   const conversations = new PageConversations();
+  const papers = new Map<string, unknown>();
   const host = {
     conversations,
     drafts,
+    asking: () => ({ prepare: () => {} }),
     notes: service,
     notesView: { positionOf: () => undefined },
     pane: { question, store: createStore({}, (state) => state), passage: { state: undefined } },
-    papers: { loads: createStore(new Map(), (state) => state), open: async () => ({}) },
+    papers: { loads: createStore(papers, (state) => state), open: async () => ({}) },
     call: async () => ({ items: [], context: [] }),
     editor: async (name: string, params: never) => handlers[name]?.(params),
   };
@@ -78,9 +81,12 @@ function openSession(notes: readonly Note[], verdict = {}) {
     act,
     open,
     copied,
+    models,
+    papers,
     sent,
     question,
     close: (root: HTMLElement) => settle(() => render(null, root)),
+    begin: (text: string) => settle(() => conversations.receivers.forEach((receive) => receive({ text }))),
     receive: (text = "Because.") =>
       settle(() => conversations.receivers.forEach((receive) => receive({ text, end: { model: "Oracle" } }))),
     edit: async ({ id }: Note, body: string) => {
@@ -183,16 +189,87 @@ test("an answer keeps its follow-up, even if that was undone meanwhile", async (
   ]);
 });
 
-test("an answer is copied, and is asked for again without the reader's notes below its question", async () => {
-  const note = noteOf({ body: answered("Why?\n\nZq reminds me of work") });
+const questionsIn = (requests: readonly string[]) =>
+  requests.map((request) => /<question>\n([^]*)\n<\/question>/.exec(request)?.[1]);
+const listing = "Why does this fail?\n\n    lock(a)\n    lock(a)";
+
+test.each([
+  ["Why?\n\nZq reminds me of work", "Why?"],
+  ["Why?\nZq reminds me of work", "Why?"],
+  [listing, listing],
+])("an answer is copied, and %j is shown before it is asked again", async (written, kept) => {
+  const note = noteOf({ body: answered(written) });
   const page = openSession([note]);
   await page.open(note, false);
-  for (const name of ["Copy", "Ask again", allow]) await page.act(name);
+  for (const name of ["Copy", "Ask again"]) await page.act(name);
+  expect([page.copied, page.sent, control("Text to send").value]).toEqual([["It expires."], [], written]);
+  await page.fill(kept, "Text to send");
+  for (const name of ["Send", allow]) await page.act(name);
   await page.receive();
-  expect([page.copied, page.sent.length, page.sent.join().includes("Zq")]).toEqual([["It expires."], 1, false]);
+  expect(questionsIn(page.sent)).toEqual([kept]);
   expect(page.notes().flatMap(({ body }) => turnsIn(body))).toMatchObject([
-    { question: "Why?\n\nZq reminds me of work", answer: { text: "Because." } },
+    { question: written, answer: { text: "Because." } },
   ]);
+});
+
+test("a question that is made private while it is shown is not sent", async () => {
+  const note = noteOf({ body: answered(listing) });
+  const page = openSession([note]);
+  const pane = await page.open(note, false);
+  await page.act("Ask again");
+  await page.fill("Why? %%Zq%%", "Text to send");
+  await page.act("Send");
+  expect(pane.textContent).toContain("is private");
+});
+
+test.each([
+  ["Why?", "Ask again"],
+  ["Why?", "Try again"],
+  [listing, "Ask again"],
+])("after Stop, %j is sent as it was asked by “%s”, without the notes added since", async (body, button) => {
+  const note = noteOf({ body });
+  const page = openSession([note]);
+  await page.open(note);
+  await page.act(allow);
+  await page.begin("A lease expires. Its");
+  await page.act("Stop");
+  await page.edit(note, page.notes()[0]!.body.replace(body, `${body}\n\nZq reminds me of work`));
+  await page.act(button);
+  expect(questionsIn(page.sent)).toEqual([body, body]);
+});
+
+test("a follow-up goes without the notes below the first question", async () => {
+  const note = noteOf({ body: withFollowUp(answered("Why?\nZq reminds me of work"), "When?") });
+  const page = openSession([note]);
+  await page.open(note);
+  await page.act(allow);
+  expect(page.sent).toEqual([expect.stringContaining("<earlier-question>\nWhy?\n</earlier-question>")]);
+});
+
+test("consent covers pictures even if the first request has neither a picture nor the paper", async () => {
+  const note = noteOf({});
+  const page = openSession([note]);
+  Object.assign(page.models[0]!, { takesPictures: true });
+  expect((await page.open(note)).textContent).toContain("It also gets pictures");
+});
+
+test.each(["personal", "group"] as const)("text typed before the answer to a %s question stays", async (audience) => {
+  const note = noteOf({ audience });
+  const page = openSession([note]);
+  page.papers.set("guide", { paper: { host: { reading: "island" }, notes: { selectedText: () => undefined } } });
+  await page.open(note);
+  await page.fill("And when?", "Ask about this paper");
+  await page.act(allow);
+  expect(control("Ask a follow-up").value).toBe("And when?");
+  await page.receive();
+  expect(control("Ask a follow-up").value).toBe("And when?");
+});
+
+test("two PDFs with the same text need separate consent", () => {
+  const keyOf = (fingerprint: string): string =>
+    consentKeyOf({ pdf: { fingerprints: [fingerprint, null] }, passages: { paper: { text: "A lease." } } } as never);
+  expect(keyOf("a1")).toBe(keyOf("a1"));
+  expect(keyOf("a1")).not.toBe(keyOf("b2"));
 });
 
 test("a refusal that was once saved as an answer is not sent back", async () => {

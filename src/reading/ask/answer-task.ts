@@ -68,7 +68,7 @@ export function answerTask(question: Question, progress: AnswerProgress): Task<A
     contents: {
       title,
       hasPaper: paper !== undefined,
-      extras: `, your question${passage && " and its passage"}${guides}`,
+      extras: `${passage ? ", your question and its passage" : " and your question"}${guides}`,
       neededCrops,
     },
     progress,

@@ -46,7 +46,9 @@ function openPath() {
   const sendQuestion = vi.fn(async (_: object) => ({ outcome: "" }));
   const call = (method: string, params: object) => ({ sendQuestion })[method]!(params);
   const host = { drafts, notes, call, notesView: {}, group: async () => group };
-  const props = { host, group, path: { session: "" } } as unknown as Parameters<typeof BriefEntry>[0] &
+  const props = { host, group, path: { session: "", readings: [], related: [] } } as unknown as Parameters<
+    typeof BriefEntry
+  >[0] &
     Parameters<typeof NewQuestion>[0];
   return { ...host, sendQuestion, disk, saved, props, bodies: () => saved.all().map((each) => each.body) };
 }

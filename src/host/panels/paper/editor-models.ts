@@ -2,6 +2,7 @@
 import * as vscode from "vscode";
 import { errorMessage } from "../../../base/errors";
 import { uniqueBy } from "../../../base/maps";
+import { decodeUnicode } from "../../../base/unicode";
 import type { LanguageModel, ModelList, ReplyPiece } from "../../../reading/ask/conversation";
 import type { languageModelContract } from "../../../wire/language-model";
 import type { RpcParams } from "../../../wire/rpc";
@@ -70,8 +71,8 @@ function chatMessages({ messages, picture }: Request): vscode.LanguageModelChatM
 /** Auto reveals its choice only in a marker, "MODEL\…", which Copilot adds to the replies of some models. */
 function chosenModel(part: unknown, models: readonly vscode.LanguageModelChat[]): string | undefined {
   const { mimeType, data } = Object(part) as DataPart;
-  if (mimeType !== "stateful_marker") return undefined;
-  const [chosen] = new TextDecoder().decode(data).split("\\");
+  if (mimeType !== "stateful_marker" || !data) return undefined;
+  const [chosen] = decodeUnicode(data).split("\\");
   return models.find((model) => model.vendor === "copilot" && model.id === chosen)?.name;
 }
 

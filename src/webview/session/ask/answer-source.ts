@@ -4,8 +4,10 @@ import { type Evidence, findEvidence } from "../../../reading/ask/evidence";
 import type { RequestParts } from "../../../reading/ask/request";
 import { type LocatedRemark, locateRemarks } from "../../../reading/remarks/locate-remarks";
 import type { Remarks } from "../../../reading/remarks/remark";
+import type { Citation } from "../../../reading/model/note";
 import { isSharedQuestionId } from "../../../reading/model/point-header";
 import { citedSection } from "../../../reading/papers/cited-section";
+import { parsePaperLocation } from "../../../reading/papers/location";
 import type { PageLabels } from "../../../reading/papers/page-labels";
 import type { PassageFinder } from "../../../reading/papers/passages";
 import { type Path, pointsOf } from "../../../reading/path/path";
@@ -50,9 +52,14 @@ export function readingOf(note: Note, { readings }: Path, { pane, notesView }: P
   return (reading ?? readings[0])?.id;
 }
 
+/** An area's landmark may be any text near it, and only a caption describes it. */
+function captionOf({ area, landmark }: Citation): string {
+  return area && landmark && parsePaperLocation(landmark.text)?.kind === "caption" ? landmark.text : "";
+}
+
 /** Returns the words that a question is about, unless they have left their session or are a member's note. */
 export function passageOf({ citation, target, isOnGoneText }: Note, path: Path): string {
-  if (citation) return citation.quotation || (citation.area && citation.landmark?.text) || "";
+  if (citation) return citation.quotation || captionOf(citation);
   if (isOnGoneText || isSharedQuestionId(target.point ?? "")) return "";
   return target.quote?.exact ?? pointsOf(path).find(({ id }) => id === target.point)?.text ?? "";
 }

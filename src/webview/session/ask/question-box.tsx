@@ -19,7 +19,6 @@ interface Props {
   readonly note?: string | undefined;
   /** Set below an answer. */
   readonly followUp?: ((question: string) => void) | undefined;
-  readonly isBesideRemarks?: boolean;
   /** Set while a reply is arriving. */
   readonly stop?: (() => void) | undefined;
 }
@@ -38,7 +37,7 @@ function askInPaper(host: PathHost, paper: PaperController, location: NoteLocati
 export const focusQuestionBox = (): void =>
   void requestAnimationFrame(() => document.querySelector<HTMLElement>(".question-box > input")?.focus());
 
-export function QuestionBox({ host, paper, note, followUp, isBesideRemarks, stop }: Props): JSX.Element {
+export function QuestionBox({ host, paper, note, followUp, stop }: Props): JSX.Element {
   const { drafts } = host;
   useStore(drafts);
   const draft = { type: "question", key: followUpKey(note ?? paper?.host.reading) } as const;
@@ -70,7 +69,7 @@ export function QuestionBox({ host, paper, note, followUp, isBesideRemarks, stop
   };
   const subject = passage ? "about the selection" : followUp ? "a follow-up" : "about this paper";
   return (
-    <div class={isBesideRemarks ? "question-box beside-remarks" : "question-box"} ref={root}>
+    <div class="question-box" ref={root}>
       {passage && (
         <span class="question-passage">
           <q>{passage.quote.exact}</q>

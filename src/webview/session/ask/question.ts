@@ -160,7 +160,9 @@ export class Question {
     const paper = pdf && { text: pdf.passages.paper, labels: pdf.labels };
     const quoted = passageOf(note, this.path);
     const passage = verdict?.isOnOwnProse || hasPrivateMarks(quoted) ? "" : quoted;
-    const crops = this.#crops(source, [question, passage, ...earlier.map((turn) => turn.question).toReversed()]);
+    // An area's caption names the figure that the area already shows.
+    const naming = note.citation?.area ? [question] : [question, passage];
+    const crops = this.#crops(source, [...naming, ...earlier.map((turn) => turn.question).toReversed()]);
     const remark = remarkOn(note, source);
     const parts = { title, paper, menu, related, page, passage, crops, language, remark, earlier, question };
     const cite =

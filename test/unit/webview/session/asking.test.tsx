@@ -8,10 +8,12 @@ import type { PaneQuestion } from "../../../../src/webview/pane/state";
 import { createStore } from "../../../../src/webview/platform/store";
 import { AnswerPane, type AnswerProps } from "../../../../src/webview/session/ask/answer-pane";
 import { PageConversations } from "../../../../src/webview/pages/session/page-conversations";
+import { passageOf } from "../../../../src/webview/session/ask/answer-source";
 import { consentKeyOf } from "../../../../src/webview/session/ask/consent";
 import { openQuestion } from "../../../../src/webview/session/ask/question";
 import { browserNotes } from "../../../../src/webview/site/browser-notes";
 import type { Note } from "../../../../src/wire/note";
+import { fake } from "../../../stand-in/fake";
 import { MemoryStorage, openTab } from "../../drafts/memory-storage";
 import { control, controlNames, focusedName, openUser, settle } from "../user";
 
@@ -174,6 +176,15 @@ test("“Explain this” on another area of the page does not reopen the first o
     (await page.open(noteOf({ body: "Explain this", citation: at(top) }))).textContent;
   expect(await textFor(700)).toContain("It expires.");
   expect(await textFor(300)).not.toContain("It expires.");
+});
+
+test.each([
+  ["Figure 3: Recovery time", "Figure 3: Recovery time"],
+  ["This solution has three properties", ""],
+])("an area near “%s” is described as “%s”", (text, passage) => {
+  const area = { left: 0, bottom: 0, right: 90, top: 50 };
+  const citation = { reading: "island", page: "1", quotation: "", area, landmark: { text, left: 0, top: 0 } };
+  expect(passageOf(noteOf({ citation }), fake({}))).toBe(passage);
 });
 
 test("an answer keeps its follow-up, even if that was undone meanwhile", async () => {

@@ -90,7 +90,8 @@ function withWordDropped(part: string, passages: PassageFinder): readonly TextSp
   const words = part.split(/\s+/);
   if (words.length < wordsAroundGapMin) return [];
   return words.slice(1).flatMap((_, at) => {
-    const [head = "", tail = ""] = [words.slice(0, at + 1), words.slice(at + 1)].map((half) => half.join(" "));
+    const head = words.slice(0, at + 1).join(" ");
+    const tail = words.slice(at + 1).join(" ");
     // A short half has thousands of occurrences, so the long one is tried first.
     if (occurrences(head.length > tail.length ? head : tail, passages).length === 0) return [];
     const isOneWord = (gap: string): boolean => /^\W*\s\W*[\p{L}'’-]+\W*\s\W*$/u.test(gap);

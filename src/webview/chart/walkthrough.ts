@@ -63,9 +63,10 @@ function experiment(state: StudyState): Step | undefined {
   );
   const value = parameter && otherValue(parameter, settings[parameter.id]);
   if (!parameter || value === undefined || value === settings[parameter.id]) return undefined;
-  const [from, to] = [settings[parameter.id], value].map((one) =>
-    typeof one === "string" ? `“${formatParameterValue(parameter, one)}”` : formatParameterValue(parameter, one),
-  );
+  const describe = (one: Parameters<typeof formatParameterValue>[1]): string =>
+    typeof one === "string" ? `“${formatParameterValue(parameter, one)}”` : formatParameterValue(parameter, one);
+  const from = describe(settings[parameter.id]);
+  const to = describe(value);
   const help = parameter.help ? `: ${parameter.help.replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase())}` : ".";
   return {
     kind: "setting",

@@ -96,7 +96,7 @@ test("a keyboard and a screen reader follow a chart's lesson to its end", async 
     ["Choose “dance”", "only two words"],
     ["Add “on the”", "one of the port’s rules?"],
     ["It must be", "You said “It must be”. Then one notice"],
-    ["Draw “fire”, and go on by lot", "stochastic parrot"],
+    ["Draw “fire”, and go on at random", "stochastic parrot"],
     ["Ask after the tortoise", "blocklist"],
     ["Something else", "You were right."],
     ["Stop", "as fluent as ever"],

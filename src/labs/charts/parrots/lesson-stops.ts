@@ -68,11 +68,13 @@ export const stops: readonly LessonStop<Writing>[] = [
         isReal
           ? rich`The port does have this rule, but you had no way of knowing. Had you begun with “dance”, the same steps would have led to a rule that is on no page.`
           : rich`Its beginning comes from one notice and its end from another. A visitor would obey it, and nothing in your tally could have warned you, because it records what is ${strong("likely")} and not what is true.`,
-        rich`A real parrot does not even play safe. It draws each word by lot, with a ticket for every time that it has read it. Go back to “on the”, and suppose that a long shot comes up.`,
+        rich`A real parrot does not even play safe. It draws each word at random, with a ticket for every time that it has read it. Go back to “on the”, and suppose that a long shot comes up.`,
       ],
       // A lucky sentence bears out neither prediction.
       ...(!isReal && { answer: INVENTED }),
-      offers: [{ label: "Draw “fire”, and go on by lot", moves: wordMoves(moves.slice(0, -2), "fire") + finishMove }],
+      offers: [
+        { label: "Draw “fire”, and go on at random", moves: wordMoves(moves.slice(0, -2), "fire") + finishMove },
+      ],
     };
   },
   (writing, moves) => ({

@@ -41,7 +41,7 @@ function sentenceWords(writing: Writing): Words {
   const { scraps, latest } = writing;
   const method =
     latest?.kind === "finish"
-      ? "The parrot drew the remaining words by lot, in proportion to their counts."
+      ? "The parrot drew the remaining words at random, in proportion to their counts."
       : "You chose only words that the parrot might have drawn.";
   const sources = listOf(sourcesOf(writing));
   return scraps.length === 1

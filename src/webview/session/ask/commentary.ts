@@ -16,7 +16,7 @@ import { Conversation } from "./conversation";
 import type { CommentaryConversation } from "./conversations";
 import { drawCrops } from "./crops";
 
-/** Starts or continues a paper's commentary, unless that is under way. */
+/** Starts or continues a paper's commentary, unless one is already being written. */
 export function writeCommentary({ path, reading, host }: Pick<PaperProps, "path" | "reading" | "host">): void {
   const { editor } = host;
   const { commentaries } = host.conversations;

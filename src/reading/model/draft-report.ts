@@ -1,0 +1,77 @@
+// What is known about a simulation that a language model has drafted, once it has been run. It is plain data.
+import type { Scene } from "./scene";
+
+/** A drafted simulation, with the scenes of its remarks. */
+export interface DraftJob {
+  /** The id by which the scenes name the simulation. */
+  readonly lab: string;
+  /** The text of its `*.lab.ts`. */
+  readonly source: string;
+  readonly scenes: readonly Scene[];
+}
+
+export interface DraftFinding {
+  /** Says what is wrong and how to mend it. */
+  readonly message: string;
+  /** The index of the scene that it concerns, if any. */
+  readonly scene?: number | undefined;
+  /** A cosmetic finding is worth mending, but never fails a draft. */
+  readonly isCosmetic?: true;
+}
+
+export interface DraftProgress {
+  readonly stage: "loading" | "safety" | "rules" | "pictures";
+  /** The number of states that the current search has visited. */
+  readonly states: number;
+}
+
+/** The words by which a rule is marked in the paper. `RuleSentence` describes each field. */
+export interface RuleMark {
+  readonly phrase: string;
+  readonly clause?: string | undefined;
+  readonly after?: string | undefined;
+  readonly before?: string | undefined;
+  readonly restated?: string | undefined;
+}
+
+export interface CheckedRule {
+  readonly id: string;
+  readonly title: string;
+  readonly mark: RuleMark | undefined;
+  /** Whether the simulation adds the rule, so that switching it off gives the paper's protocol. */
+  readonly isAdded: boolean;
+  /** The shortest run that fails without the rule, one sentence for each step, and then its harm. */
+  readonly counterexample: readonly string[];
+}
+
+/** A remark's run, one sentence for each step. */
+export interface NarratedScene {
+  readonly steps: readonly string[];
+  /** The labels of the picture on which it rests. */
+  readonly labels: readonly string[];
+  /** The same run with each of its switches off. */
+  readonly switches: readonly { readonly rule: string; readonly steps: readonly string[] }[];
+}
+
+export interface DraftFacts {
+  readonly title: string;
+  readonly simplifications: readonly string[];
+  /** The title of the first invariant. */
+  readonly promise: string;
+  /** The number of states that were searched with every rule on. */
+  readonly states: number;
+  /** The kinds of fault that the search injected, such as "crashes". */
+  readonly faults: readonly string[];
+  readonly rules: readonly CheckedRule[];
+  /** One for each of the job's scenes. */
+  readonly scenes: readonly NarratedScene[];
+}
+
+export interface DraftReport {
+  readonly findings: readonly DraftFinding[];
+  /** Undefined if the simulation could not be run. */
+  readonly facts: DraftFacts | undefined;
+}
+
+/** The report on a simulation that does not load, or that had to be stopped. */
+export const unrunnable = (message: string): DraftReport => ({ findings: [{ message }], facts: undefined });

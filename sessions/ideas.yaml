@@ -1,4 +1,4 @@
-# Ideas that systems papers assume. docs/reference/reading.md describes the fields.
+# Ideas that systems papers assume. docs/reference/ideas.md describes the fields.
 
 subject:
   [

@@ -1,5 +1,7 @@
 // `npm run bench article` scrolls through articles from top to bottom, while their simulations follow the text, and
 // prints the main thread's CPU time per frame.
+//
+// The target is 8 ms at the 95th percentile.
 import { launchBrowser } from "../editor/browser";
 import { openSessionIn, shippedSessions } from "../pages/session-page";
 import { reportFrames, traceFrames } from "../player/frame-costs";

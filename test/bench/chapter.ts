@@ -1,6 +1,8 @@
 // `npm run bench chapter` opens a chapter of a 600-page book, and a paper that has the same pages, in turns in one
 // browser. It measures the CPU time of the page's main thread until the page is idle. The harness delivers a file as
 // base64 through the debugger, which costs more than all the rest, so that time is subtracted. Linux only.
+//
+// The target is at most 1.5 times as long as a paper with the same pages.
 import type { CDPSession, Page } from "playwright-core";
 import { median, RUNS } from "../editor/bench-windows";
 import { launchBrowser } from "../editor/browser";

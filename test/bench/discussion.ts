@@ -1,6 +1,8 @@
 // `SHOTS=folder npm run bench discussion` writes a screenshot of each Discussion point of Summer 2021, with its answer
 // and its picture at rest, so that a reviewer can judge whether the picture shows the point. Options: ONLY (a regular
 // expression for the points' ids), SIZE (1010x700) and THEME (Light Modern).
+//
+// The target is that 95% of the pictures show their point.
 import { mkdirSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";

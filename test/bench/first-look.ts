@@ -1,5 +1,7 @@
 // `npm run bench first-look`: the CPU time from a PDF's bytes to its first look and reading plan, compared with
 // pdf.js extracting the text alone. Drawing is not included. `PAPERS` names a folder of PDFs to use instead of ours.
+//
+// The target is at most twice the CPU time of extracting the text.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { getDocument, VerbosityLevel } from "pdfjs-dist/legacy/build/pdf.mjs";

@@ -1,5 +1,7 @@
 // `npm run bench ideas`: the CPU time of finding a paper's ideas, as a share of extracting its text. Each paper is
 // measured once, as a reader would open it. `PAPERS` names a folder of PDFs to use instead of ours.
+//
+// The target is at most 10% of the CPU time of extracting the text.
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { sum } from "../../src/base/numbers";

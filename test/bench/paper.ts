@@ -12,6 +12,9 @@
 //   SHORT=1   one round of jump, page, highlight and scroll
 //   BUILDS    copies of dist/webview to compare, separated by commas
 //   PROFILE   a folder, which receives each action's trace and its CPU time by stack
+//
+// The targets, as ratios to pdf.js's time, are 1 for a jump, 0.8 for the next page (1.1 with the pane), 0.5 for
+// selecting and typing, and 1.3 for opening, scrolling and resizing.
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { basename, join, resolve } from "node:path";
 import type { Page } from "playwright-core";

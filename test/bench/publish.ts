@@ -1,5 +1,7 @@
 // `npm run bench publish` imports schedules of 200 and of 2,000 weekly sessions, and publishes each with the terminal
 // program. It compares their CPU times. Half of the readings are papers, and half are chapters of 20-week books.
+//
+// The target is at most 12 times the CPU time for ten times the sessions.
 import { execFileSync } from "node:child_process";
 import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";

@@ -1,6 +1,9 @@
 // `PAPERS=folder OUT=folder npm run bench screenfuls` pages through each annotated paper, and saves a screenshot of
 // every screenful with its pane, for a census. A PDF is named after its file of remarks, as in raft.pdf. Options: ONLY
 // (such names, with commas), SIZE (1018x678), THEME (light or dark) and STOPS=remarks, which stops at each remark.
+//
+// The target is a pane that helps on 85% of screenfuls (75% for Dynamo, GFS and MapReduce), without title matter and
+// references.
 import { existsSync, readFileSync } from "node:fs";
 import { basename, join } from "node:path";
 import type { Page } from "playwright-core";

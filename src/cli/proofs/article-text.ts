@@ -3,7 +3,7 @@ import { allBlocks, readBlocks } from "../../reading/markdown/block-model";
 import type { Session } from "../../reading/model/session";
 import type { Proofs } from "./proofread";
 import { visibleText } from "./subjects";
-import { labelsIn } from "./transcript";
+import { labelsIn } from "../../proofs/transcript";
 
 type Row = Proofs["rows"][number];
 

@@ -4,9 +4,9 @@ import type { Casts } from "../../reading/model/scene";
 import type { Problem } from "../../reading/model/problem";
 import type { Session } from "../../reading/model/session";
 import { tintHues } from "../../views/draw/colours";
-import { error, type Fault, type Proof, warning } from "./proof";
+import { error, type Fault, type Proof, warning } from "../../proofs/proof";
 import { type Subject, visibleText } from "./subjects";
-import { labelsIn, mentions } from "./transcript";
+import { labelsIn, mentions } from "../../proofs/transcript";
 
 type Row = Subject & Proof;
 

@@ -4,7 +4,7 @@ import { sum } from "../../base/numbers";
 import { requireStudyMeasure, requireStudyParameter, sampleStudy } from "../../lab-kit/charts/evaluate-study";
 import { asDeclared, validateParameter } from "../../lab-kit/settings";
 import { parseSetting } from "../arguments";
-import type { OpenFinding } from "./panels";
+import type { OpenFinding } from "../../proofs/panels";
 
 const means = new Map<string, number>();
 

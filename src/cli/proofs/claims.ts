@@ -3,10 +3,10 @@ import { escapeRegExp, joinList } from "../../base/text";
 import { chartSeedCount, defaultSeedCount } from "../../lab-kit/charts/study";
 import type { Answer, RunClaim } from "../../reading/model/scene";
 import { valueOf } from "./chart-values";
-import type { OpenFinding } from "./panels";
-import { error, type Fault, warning } from "./proof";
+import type { OpenFinding } from "../../proofs/panels";
+import { error, type Fault, warning } from "../../proofs/proof";
 import type { Quoted } from "./subjects";
-import { allWordsOf, stemsOf, type Transcript } from "./transcript";
+import { allWordsOf, stemsOf, type Transcript } from "../../proofs/transcript";
 
 /** What claims are tested against. A chart's transcript is slow to compute. */
 export interface Evidence {

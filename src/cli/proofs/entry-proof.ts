@@ -14,8 +14,8 @@ import type { LabEntry, LabReference } from "../../reading/model/session";
 import type { Drawing } from "../../views/chart/drawing";
 import { flattenMarks, type Marks } from "../../views/draw/marks";
 import { applyVocabulary } from "../../views/presenter";
-import { chartFrames, chartPanels, clipPanels, type OpenFinding, openFinding, pictureSize } from "./panels";
-import { error, type Frames, type Panel, type Proof } from "./proof";
+import { chartFrames, chartPanels, clipPanels, type OpenFinding, openFinding, pictureSize } from "../../proofs/panels";
+import { error, type Frames, type Panel, type Proof } from "../../proofs/proof";
 
 interface FirstScreen {
   readonly panels: readonly Panel[];

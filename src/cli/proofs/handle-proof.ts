@@ -23,9 +23,9 @@ import { shapeMarks } from "../../views/diagram/shape-marks";
 import { group, type Marks } from "../../views/draw/marks";
 import { applyVocabulary } from "../../views/presenter";
 import { RunIndex } from "../../views/run-index";
-import { overlapFaults, sameOutcomeFaults } from "./label-faults";
-import { pictureSize } from "./panels";
-import { error, type Fault, type Frames, type Panel, type Proof, warning } from "./proof";
+import { overlapFaults, sameOutcomeFaults } from "../../proofs/label-faults";
+import { pictureSize } from "../../proofs/panels";
+import { error, type Fault, type Frames, type Panel, type Proof, warning } from "../../proofs/proof";
 
 /** A strip with more zones than this is shown only at this many. */
 const ZONES_SHOWN_MAX = 6;

@@ -7,7 +7,7 @@ import { withCast } from "../../lab-kit/story/cast";
 import { findLab, studies } from "../../labs/index";
 import { type GuideScenes, labOf, sceneOfRun, withSettingsOf } from "../../reading/model/scene";
 import { entryProof } from "./entry-proof";
-import { emptyProof, error, type Frames, type Proof } from "./proof";
+import { emptyProof, error, type Frames, type Proof } from "../../proofs/proof";
 import { proposalProof } from "./proposal-proof";
 import { chartProof, figureProof, runProof, type ProofContext } from "./scene-proof";
 import type { Subject } from "./subjects";

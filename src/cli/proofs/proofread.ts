@@ -13,7 +13,7 @@ import { UsageError } from "../arguments";
 import { proofsCommand, runIsolated } from "../run-isolated";
 import { withUserPath } from "../user-lab";
 import { castBlockProblems, castProblems } from "./cast-faults";
-import { emptyProof, error, type Frames, type Proof } from "./proof";
+import { emptyProof, error, type Frames, type Proof } from "../../proofs/proof";
 import { playGuide, proofOf } from "./proof-of";
 import { remarkSubjects } from "./remark-subjects";
 import { stillProof } from "./still-proof";

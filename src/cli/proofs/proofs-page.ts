@@ -1,8 +1,8 @@
 // Writes proofs as one web page, which has no scripts and loads nothing.
 import { escapeHtml } from "../../reading/markdown/escape";
 import { marksToFile } from "../../views/draw/svg-file";
-import { pictureSize } from "./panels";
-import type { Panel } from "./proof";
+import { pictureSize } from "../../proofs/panels";
+import type { Panel } from "../../proofs/proof";
 import type { Proofs } from "./proofread";
 import { titleOf } from "./subjects";
 

@@ -6,8 +6,8 @@ import type { Lab } from "../../lab-kit/lab";
 import { describeSearches, verdictHeadings } from "../../lab-kit/proposal-result";
 import { proposalClips } from "../../lab-kit/scenes/proposal-clips";
 import { applyVocabulary } from "../../views/presenter";
-import { clipPanels } from "./panels";
-import { emptyProof, error, type Fault, type Panel, type Proof, warning } from "./proof";
+import { clipPanels } from "../../proofs/panels";
+import { emptyProof, error, type Fault, type Panel, type Proof, warning } from "../../proofs/proof";
 
 /** A guide has several proposals, and an assistant waits only a minute. `idsrg check --proposals` searches further. */
 const bounds = { ...defaultSearchBounds, statesMax: 500_000 };

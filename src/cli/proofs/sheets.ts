@@ -1,8 +1,8 @@
 // Lays proofs out on *sheets*: each row has the guide's words on the left, and what the reader sees on the right.
 import { group, line, type Marks, paragraph, rect, type TextStyle } from "../../views/draw/marks";
 import { marksToFile } from "../../views/draw/svg-file";
-import { pictureSize } from "./panels";
-import type { Panel } from "./proof";
+import { pictureSize } from "../../proofs/panels";
+import type { Panel } from "../../proofs/proof";
 import type { Proofs } from "./proofread";
 import { titleOf } from "./subjects";
 

@@ -9,8 +9,8 @@ import { isInsideFolder } from "../../site/files";
 import { findIllegibleText } from "../../views/chart/illegible-text";
 import type { Size } from "../../views/draw/geometry";
 import { type Marks, paragraph } from "../../views/draw/marks";
-import { pictureSize } from "./panels";
-import { emptyProof, error, type Fault, type Frames, type Proof, warning } from "./proof";
+import { pictureSize } from "../../proofs/panels";
+import { emptyProof, error, type Fault, type Frames, type Proof, warning } from "../../proofs/proof";
 import { rasterise } from "./rasterise";
 
 /** In pixels, on the stage of a small laptop. */

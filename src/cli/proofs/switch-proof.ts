@@ -7,10 +7,10 @@ import { originOfSwitch, type PlacedSwitch, type Scene, type Switch } from "../.
 import { applyVocabulary } from "../../views/presenter";
 import { numbersMissingFrom } from "./claims";
 import { flippedHandleProof } from "./handle-proof";
-import { checkLabels, marginFaults, sameOutcomeFaults } from "./label-faults";
-import { clipPanels, clipPicture } from "./panels";
-import { emptyProof, error, type Fault, type Frames, type Proof, warning } from "./proof";
-import { allWordsOf, clipTranscript, labelsIn, narrationOf, stemsOf } from "./transcript";
+import { checkLabels, marginFaults, sameOutcomeFaults } from "../../proofs/label-faults";
+import { clipPanels, clipPicture } from "../../proofs/panels";
+import { emptyProof, error, type Fault, type Frames, type Proof, warning } from "../../proofs/proof";
+import { allWordsOf, clipTranscript, labelsIn, narrationOf, stemsOf } from "../../proofs/transcript";
 
 export function switchProof(lab: Lab, scenes: readonly Scene[], placed: PlacedSwitch, frames: Frames): Proof {
   const words = placed.rule;

@@ -5,8 +5,8 @@ import { demonstrate, startDemonstration } from "../../lab-kit/play/show-me";
 import { startChallenge } from "../../lab-kit/play/start";
 import { clipOf } from "../../lab-kit/story/clip";
 import { applyVocabulary } from "../../views/presenter";
-import { clipPanels } from "./panels";
-import { emptyProof, error, type Proof } from "./proof";
+import { clipPanels } from "../../proofs/panels";
+import { emptyProof, error, type Proof } from "../../proofs/proof";
 import { verdictOf, winOf } from "../../lab-kit/play/win";
 
 export function turnProof(lab: Lab, id: string, headline: string): Proof {

@@ -1,7 +1,7 @@
 // Checks the values that a remark puts in the paper's margin against those that its picture supplies.
 import { joinList } from "../../base/text";
 import type { Watches } from "../../views/diagram/board/contract";
-import { error, type Proof, warning } from "./proof";
+import { error, type Proof, warning } from "../../proofs/proof";
 import type { Subject } from "./subjects";
 
 /** The margin holds two lines of about twelve characters. */

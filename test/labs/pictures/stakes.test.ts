@@ -2,9 +2,9 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
-import { clipPicture } from "../../../src/cli/proofs/panels";
+import { clipPicture } from "../../../src/proofs/panels";
 import { playGuide } from "../../../src/cli/proofs/proof-of";
-import { labelsIn } from "../../../src/cli/proofs/transcript";
+import { labelsIn } from "../../../src/proofs/transcript";
 import { turnProof } from "../../../src/cli/proofs/turn-proof";
 import { knownLabs } from "../../../src/host/library/simulations/known-labs";
 import type { Lab } from "../../../src/lab-kit/lab";

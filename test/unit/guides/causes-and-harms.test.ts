@@ -1,8 +1,8 @@
 // The built-in guides' pictures draw the cause that their runs have, and the person who is harmed.
 import { expect, it } from "vitest";
-import { clipPicture } from "../../../src/cli/proofs/panels";
+import { clipPicture } from "../../../src/proofs/panels";
 import { playGuide } from "../../../src/cli/proofs/proof-of";
-import { labelsIn } from "../../../src/cli/proofs/transcript";
+import { labelsIn } from "../../../src/proofs/transcript";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { type Clip, endingLine } from "../../../src/lab-kit/story/clip";
 import { clipOfScene, pairOfSwitch } from "../../../src/lab-kit/scenes/guide-runs";

@@ -1,6 +1,6 @@
 // On an annotated paper, a switch breaks the picture of the remark that owns it, and the words work without the PDF.
 import { describe, expect, it } from "vitest";
-import { chartFrames, openFinding } from "../../../src/cli/proofs/panels";
+import { chartFrames, openFinding } from "../../../src/proofs/panels";
 import { playGuide } from "../../../src/cli/proofs/proof-of";
 import { knownLabs } from "../../../src/host/library/simulations/known-labs";
 import { pairOfSwitch, startsOff } from "../../../src/lab-kit/scenes/guide-runs";

@@ -1,6 +1,6 @@
 // The frame on which a scene rests: the messages that it keeps, its crosses, and its spoken description.
 import { describe, expect, it } from "vitest";
-import { keepFaults } from "../../../src/cli/proofs/phrase-faults";
+import { keepFaults } from "../../../src/proofs/phrase-faults";
 import { playGuide } from "../../../src/cli/proofs/proof-of";
 import { knownLabs } from "../../../src/host/library/simulations/known-labs";
 import type { Lab } from "../../../src/lab-kit/lab";

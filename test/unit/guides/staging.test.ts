@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { describe, expect, it } from "vitest";
 import { articleText } from "../../../src/cli/proofs/article-text";
-import { clipPanels } from "../../../src/cli/proofs/panels";
+import { clipPanels } from "../../../src/proofs/panels";
 import { playGuide } from "../../../src/cli/proofs/proof-of";
 import { proofread } from "../../../src/cli/proofs/proofread";
-import { labelsIn } from "../../../src/cli/proofs/transcript";
+import { labelsIn } from "../../../src/proofs/transcript";
 import { knownLabs } from "../../../src/host/library/simulations/known-labs";
 import type { Lab } from "../../../src/lab-kit/lab";
 import { clipOfScene } from "../../../src/lab-kit/scenes/guide-runs";

@@ -1,5 +1,5 @@
 // The frames on which the built-in guides' and remarks' switches come to rest.
-import { pictureSize } from "../../../src/cli/proofs/panels";
+import { pictureSize } from "../../../src/proofs/panels";
 import { playGuide } from "../../../src/cli/proofs/proof-of";
 import { knownLabs } from "../../../src/host/library/simulations/known-labs";
 import { type Handled, startingPosition } from "../../../src/lab-kit/handles/handle";

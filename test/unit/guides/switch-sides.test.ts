@@ -1,7 +1,7 @@
 // Both sides of every built-in switch tell the truth on the frames at which they come to rest. Red means harm, green
 // never marks one, and the side with the rule leaves nobody harmed.
 import { describe, expect, it } from "vitest";
-import { labelsIn } from "../../../src/cli/proofs/transcript";
+import { labelsIn } from "../../../src/proofs/transcript";
 import { handleMarks } from "../../../src/lab-kit/handles/handle-marks";
 import { endingOf } from "../../../src/lab-kit/story/ending";
 import { partMark } from "../../../src/views/diagram/shape-marks";

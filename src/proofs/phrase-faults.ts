@@ -1,12 +1,12 @@
 // Checks that a scene's phrases name steps of its run, and marks of those steps' pictures.
-import { movesOfStep } from "../../lab-kit/charts/phrase-moves";
-import { type Clip, stopAt } from "../../lab-kit/story/clip";
-import { keepsSomething } from "../../lab-kit/story/figure";
-import { findMarks } from "../../lab-kit/story/lit-marks";
-import { narrationAt } from "../../lab-kit/story/phrases";
-import { reelOf } from "../../lab-kit/story/reel";
-import type { Scene } from "../../reading/model/scene";
-import { fitDiagram } from "../../views/diagram/scale";
+import { movesOfStep } from "../lab-kit/charts/phrase-moves";
+import { type Clip, stopAt } from "../lab-kit/story/clip";
+import { keepsSomething } from "../lab-kit/story/figure";
+import { findMarks } from "../lab-kit/story/lit-marks";
+import { narrationAt } from "../lab-kit/story/phrases";
+import { reelOf } from "../lab-kit/story/reel";
+import type { Scene } from "../reading/model/scene";
+import { fitDiagram } from "../views/diagram/scale";
 import { pictureSize } from "./panels";
 import { error, type Fault, warning } from "./proof";
 

@@ -1,13 +1,13 @@
 // Everything that a clip or a chart says, as text for claims to be matched against.
-import { beatsOf, type Clip, lineOf } from "../../lab-kit/story/clip";
-import { wordReplacer } from "../../lab-kit/word-replacer";
-import { splitWords } from "../../reading/words";
-import type { Drawing } from "../../views/chart/drawing";
-import { placeMarks } from "../../views/chart/placed-marks";
-import type { Marks } from "../../views/draw/marks";
-import { plainText } from "../../views/draw/rich-text";
-import { joinNarration, narrate } from "../../views/narration";
-import { formatPhrase } from "../../views/presenter";
+import { beatsOf, type Clip, lineOf } from "../lab-kit/story/clip";
+import { wordReplacer } from "../lab-kit/word-replacer";
+import { splitWords } from "../reading/words";
+import type { Drawing } from "../views/chart/drawing";
+import { placeMarks } from "../views/chart/placed-marks";
+import type { Marks } from "../views/draw/marks";
+import { plainText } from "../views/draw/rich-text";
+import { joinNarration, narrate } from "../views/narration";
+import { formatPhrase } from "../views/presenter";
 import { clipPicture } from "./panels";
 
 export interface Transcript {

@@ -1,6 +1,6 @@
 // A *proof* is what a reader sees at one place in a guide, and what is wrong with it. It is plain data.
-import type { Problem } from "../../reading/model/problem";
-import type { Marks } from "../../views/draw/marks";
+import type { Problem } from "../reading/model/problem";
+import type { Marks } from "../views/draw/marks";
 
 export interface Panel {
   /** The headline, or when the reader sees the panel, such as "With the rule". */

@@ -1,10 +1,10 @@
 // Finds the labels in a picture that a reader on a small laptop cannot read.
-import { diagramSourceOf } from "../../lab-kit/story/diagram-of-run";
-import type { Clip } from "../../lab-kit/story/clip";
-import { normaliseWords, splitWords } from "../../reading/words";
-import { findIllegibleText } from "../../views/chart/illegible-text";
-import type { Size } from "../../views/draw/geometry";
-import type { Marks } from "../../views/draw/marks";
+import { diagramSourceOf } from "../lab-kit/story/diagram-of-run";
+import type { Clip } from "../lab-kit/story/clip";
+import { normaliseWords, splitWords } from "../reading/words";
+import { findIllegibleText } from "../views/chart/illegible-text";
+import type { Size } from "../views/draw/geometry";
+import type { Marks } from "../views/draw/marks";
 import { clipPicture, pictureSize } from "./panels";
 import { error, type Fault, type Proof, warning } from "./proof";
 import { labelsIn } from "./transcript";

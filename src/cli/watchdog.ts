@@ -5,14 +5,14 @@ interface WatchdogOptions {
   readonly path: string;
   /** One heartbeat counter per thread. See `Watchdog` in `call-guard.ts`. */
   readonly beats: Int32Array;
+  readonly timeoutMs: number;
 }
 
 /**
  * Runs in its own thread, because the others may hang. It is started from its source text, so it cannot refer to
  * anything else in this file.
  */
-export function runWatchdog({ path, beats }: WatchdogOptions): void {
-  const timeoutMs = 5000;
+export function runWatchdog({ path, beats, timeoutMs }: WatchdogOptions): void {
   const pollMs = 500;
   const last = Array.from(beats, () => ({ beat: 0, at: 0 }));
   setInterval(() => {

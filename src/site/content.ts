@@ -56,6 +56,8 @@ export interface SiteSeason {
 export interface SiteLab extends LabDescription, LabSummary {
   /** For one of the group's own simulations, the path of its module within the assets. */
   readonly code?: string;
+  /** Whether that code runs directly, rather than in the sandbox. */
+  readonly isTrusted?: boolean;
   /** For one of the group's own simulations that has been run, the name of its poster's files. */
   readonly poster?: string | undefined;
   /** Whether those files include a link preview. */

@@ -28,6 +28,8 @@ interface PublishedLabs extends Disclosure {
 interface Trials {
   /** The installation whose terminal program runs the simulations. Without it, none is run. */
   readonly runner: string | undefined;
+  /** Whether those that would run outside the sandbox may be run too. */
+  readonly runsOwnCode?: boolean | undefined;
   readonly isCancelled: (() => boolean) | undefined;
 }
 
@@ -35,7 +37,7 @@ interface Trials {
 export async function publishUserLabs(
   found: readonly UserLabSource[],
   sources: readonly RedactedFolder[],
-  { runner, isCancelled }: Trials,
+  { runner, runsOwnCode, isCancelled }: Trials,
 ): Promise<PublishedLabs> {
   const withAnswers = sources.some(({ season }) => mayPublish(season, "answers"));
   const labs = new Array<SiteLab>();
@@ -56,21 +58,22 @@ export async function publishUserLabs(
       withheld.push(`The simulation “${id}”, because no published session uses it`);
       continue;
     }
-    const { module, sources: files } = await compileUserLab(lab, withAnswers);
+    const { module, isTrusted, sources: files } = await compileUserLab(lab, withAnswers);
     for (const [file, text] of files)
       doubts.push(...doubtsInAttachment({ path: file, kind: "code", lines: splitIntoLines(text) }, user));
     const name = `${id}-${contentHash([module])}`;
     const path = join(lab.folder, `${id}.lab.ts`);
-    const isTried = runner !== undefined && !isExercise(id) && !isCancelled?.();
+    const mayRun = !isTrusted || runsOwnCode === true;
+    const isTried = runner !== undefined && mayRun && !isExercise(id) && !isCancelled?.();
     const { poster, preview, fault }: LabTrial = isTried ? await tryLab(runner, path) : {};
     const code = `own/${name}.js`;
-    labs.push({ ...lab.description, code, poster: poster && name, hasPreview: preview !== undefined });
+    labs.push({ ...lab.description, code, isTrusted, poster: poster && name, hasPreview: preview !== undefined });
     modules.set(code, module);
     if (poster) modules.set(posterPath(name, "light"), poster.light).set(posterPath(name, "dark"), poster.dark);
     if (preview !== undefined) modules.set(posterPath(name, "preview"), Buffer.from(preview, "base64"));
     published.push(`The simulation “${id}”, with its source code`);
     if (fault !== undefined) warnings.push(`${path}: ${fault} For the details, run “idsrg check” on it.`);
-    if (runner === undefined && !isExercise(id))
+    if (!mayRun && !isExercise(id))
       withheld.push(`The poster of “${id}”. To draw it and check the simulation, add --run-simulations.`);
   }
   if (!withAnswers && found.some(({ description }) => isExercise(description.id)))

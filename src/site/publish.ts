@@ -41,7 +41,7 @@ export interface PublishRequest {
   /** Overrides what the seasons say. */
   readonly audience?: Audience | undefined;
   readonly copies?: readonly ReadingCopy[] | undefined;
-  /** Whether the group's own simulations may be executed, to draw their posters and to check them. */
+  /** Whether the simulations in `labs` may be executed, to draw their posters and to check them. */
   readonly runsSimulations?: boolean | undefined;
   /** Polled between pages. Preparation fails once it returns true. */
   readonly isCancelled?: () => boolean;
@@ -53,7 +53,7 @@ export interface PublishRequest {
 export interface PreparedSite extends Disclosure {
   readonly audience: Audience;
   readonly warnings: readonly string[];
-  /** Whether the site includes code from the group's folder. */
+  /** Whether the site includes code from the group's folder that runs outside the sandbox. */
   readonly hasOwnCode: boolean;
   /** The group's text that is not on the site yet. */
   readonly unseen: readonly PublishedText[];
@@ -102,8 +102,8 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
   const guideSources = open.guides;
   stopAt([...sources, ...guideSources].flatMap(({ doubts }) => doubts));
   const papers = { cleanPdf: pdfCleaner(installation), closed };
-  const runner = request.runsSimulations ? installation : undefined;
-  const own = await publishUserLabs(attachedLabs, [...sources, ...guideSources], { runner, isCancelled });
+  const trials = { runner: installation, runsOwnCode: request.runsSimulations, isCancelled };
+  const own = await publishUserLabs(attachedLabs, [...sources, ...guideSources], trials);
   const labs = [...own.labs, ...shippedLabs];
   const registry = createLabRegistry(labs);
   const guides = await readSeasons(
@@ -155,7 +155,7 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
   const unseen = unseenTexts(texts, previous?.texts ?? []);
   return {
     audience,
-    hasOwnCode: own.labs.length > 0,
+    hasOwnCode: own.labs.some(({ isTrusted }) => isTrusted),
     unseen,
     ...joinDisclosures([...seasons.map((season) => season.disclosure()), own, { published, withheld: open.withheld }]),
     warnings: [

@@ -7,6 +7,7 @@ import type { LabRegistry } from "../reading/model/session";
 import { runOfReference } from "../wire/run-text";
 import type { SiteLab } from "./content";
 import { listFolder, readText, readTexts } from "./files";
+import { isOwnCode } from "./own-code";
 
 const extension = ".lab.ts";
 
@@ -62,6 +63,8 @@ async function describeFile(folder: string, id: string): Promise<SiteLab> {
 interface CompiledLab {
   /** Exports the compiled simulation as text. */
   readonly module: string;
+  /** Whether it runs directly, rather than in the sandbox. */
+  readonly isTrusted: boolean;
   /** The text of each file that went into it, by its path. */
   readonly sources: ReadonlyMap<string, string>;
 }
@@ -80,8 +83,9 @@ export async function compileUserLab(
     const answer = paths.find((path) => path.endsWith(extension) && isExercise(path.slice(0, -extension.length)));
     if (answer !== undefined && !mayUseAnswers)
       throw new SourceError(`It imports ${answer}, an exercise answer. Add "answers" to "publish" in season.md.`);
-    const module = `export default ${JSON.stringify({ lab: id, version: 1, code })};\n`;
-    return { module, sources: await readTexts(paths.map((path) => join(folder, path))) };
+    const isTrusted = isOwnCode(folder, step.value);
+    const module = `export default ${JSON.stringify({ lab: id, version: 1, code, isTrusted })};\n`;
+    return { module, isTrusted, sources: await readTexts(paths.map((path) => join(folder, path))) };
   } catch (error) {
     if (!isSourceError(error)) throw error;
     const { reason, place = { path: id + extension, line: 1 } } = error;

@@ -2,5 +2,11 @@
 import * as z from "zod/mini";
 
 /** The output of `lab-kit/compiler/compile.ts`. `version` increases with each save that changes the code. */
-export const userLabCodeSchema = z.object({ lab: z.string(), version: z.int(), code: z.string() });
+export const userLabCodeSchema = z.object({
+  lab: z.string(),
+  version: z.int(),
+  code: z.string(),
+  /** Lets the code run directly. Any other runs in the sandbox. */
+  isTrusted: z.optional(z.boolean()),
+});
 export type UserLabCode = z.infer<typeof userLabCodeSchema>;

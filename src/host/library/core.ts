@@ -49,8 +49,10 @@ export async function createCoreServices(context: vscode.ExtensionContext): Prom
   const { extensionUri } = context;
   const log = vscode.window.createOutputChannel("IDSRG Reader", { log: true });
   traceIgnoredFailures((line) => log.debug(line));
-  const userLabs = new UserLabs();
   const noteFolders = new NoteFolders(context.globalStorageUri, context.globalState);
+  const userLabs = new UserLabs(context.globalState, () =>
+    [...noteFolders.homes, context.globalStorageUri].map((root) => vscode.Uri.joinPath(root, "commentaries")),
+  );
   const personalFolder = new PersonalFolder(noteFolders, context.globalStorageUri);
   const personalStore = new PersonalStore(context.globalStorageUri, noteFolders, personalFolder);
   const files = new FileCache(log);

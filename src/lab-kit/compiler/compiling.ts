@@ -1,3 +1,3 @@
 // The compiler's entry point, which the host loads only if the workspace has a simulation.
-export { compileSimulation, type CompiledSimulation } from "./compile";
+export { compileSimulation, compileText, type CompiledSimulation } from "./compile";
 export { extractDescription, type SimulationDescription } from "./describe";

@@ -26,6 +26,8 @@ type AnyProperty = NetworkProperty<object, AnyMessage>;
 
 /** A predicate's second argument. The snapshot is computed on demand, because most predicates never read it. */
 class RunView implements Run<AnyTypes>, Snapshot<AnyTypes> {
+  /** A sandboxed simulation may use every public member. */
+  static readonly isLendable = true;
   readonly nodes: AnyConfig["nodes"];
   readonly settings: AnyConfig["settings"];
   readonly rules: AnyConfig["rules"];

@@ -39,6 +39,8 @@ export function stateIn(states: States, node: NodeId): object {
 }
 
 export class PublicWorld implements World<AnyTypes> {
+  /** A sandboxed simulation may use every public member. */
+  static readonly isLendable = true;
   readonly states: States;
   readonly down: readonly NodeId[];
   readonly inFlight: AnyWorld["packets"];

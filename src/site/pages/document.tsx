@@ -34,11 +34,11 @@ export interface Brand {
   readonly logo: string;
 }
 
-/** A public file cannot keep a nonce secret, so scripts are allowed by origin. The group's own code runs from blobs. */
-const contentSecurityPolicy = (hasUserCode: boolean): string =>
+/** A public file cannot keep a nonce secret, so scripts are allowed by origin. Only trusted code runs from blobs. */
+const contentSecurityPolicy = (hasTrustedCode: boolean): string =>
   [
     "default-src 'none'",
-    `script-src 'self' 'wasm-unsafe-eval'${hasUserCode ? " blob:" : ""}`,
+    `script-src 'self' 'wasm-unsafe-eval'${hasTrustedCode ? " blob:" : ""}`,
     "style-src 'self'",
     "img-src 'self' data: blob:",
     "font-src 'self'",
@@ -95,7 +95,9 @@ function Head({ site, root, brand, path, page }: DocumentProps): JSX.Element {
       <meta charset="UTF-8" />
       <meta
         http-equiv="Content-Security-Policy"
-        content={contentSecurityPolicy("code" in data && Object.keys(data.code).length > 0)}
+        content={contentSecurityPolicy(
+          "code" in data && site.labs.some(({ id, isTrusted }) => isTrusted && id in data.code),
+        )}
       />
       <meta name="viewport" content="width=device-width, initial-scale=1, minimum-scale=1" />
       <title>{title === name ? name : `${title} · ${name}`}</title>

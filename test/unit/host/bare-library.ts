@@ -164,7 +164,7 @@ function createServices(state: MemoryStore) {
   const noteFolders = new NoteFolders(uri("/storage"), state);
   const cache = new FileCache(log);
   const indexes = new PaperIndexes(cache, uri("/storage/papers"), noteFolders);
-  const labs = new UserLabs();
+  const labs = new UserLabs(state);
   const papers = new StandalonePapers(indexes, noteFolders);
   const library = new SessionLibrary(fake(extensionUri), log, labs, papers, noteFolders);
   const paperFiles = new PaperFiles(

@@ -8,6 +8,8 @@ export interface UserLabProblem {
   readonly reason: string;
   /** The path is relative to the simulation's folder. */
   readonly place?: SourcePosition | undefined;
+  /** Whether the simulation had to be stopped for good. */
+  readonly hasHung?: boolean | undefined;
 }
 
 export class UserLabDiagnostics implements vscode.Disposable {

@@ -1,14 +1,18 @@
-// Finds, describes and compiles the workspace's simulations: each NAME.lab.ts in `labs` or in a guide folder. They run
-// only in webviews, and only if the workspace is trusted.
+// Finds, describes and compiles users' simulations: each NAME.lab.ts in `labs`, in a guide folder or among the reader's
+// commentaries. They run only in webviews. Those in `labs` need a trusted workspace, and the others are sandboxed.
 import * as vscode from "vscode";
 import { baseName, exists, listFolder } from "../../platform/files";
 import type { LabDescription } from "../../../labs/descriptions";
+import { hasDraftMark } from "../../../lab-kit/draft-mark";
 import { isSourceError } from "../../../lab-kit/source-error";
 import { decodeText } from "../../../reading/decode-text";
 import { guideFileName } from "../../../reading/session/guide-folder";
 import { ignoring } from "../../../wire/failures";
 import type { UserLabCode } from "../../../wire/user-lab-code";
 import { Queue } from "../../../wire/queue";
+import type { StateStore } from "../progress";
+import { HungLabs } from "./hung-labs";
+import { areOwnFiles } from "./own-code";
 import { builtInLabs, indexLabs, knownLabs, type LabIndex } from "./known-labs";
 import { lazy } from "../../platform/lazy";
 import { watchInWorkspace } from "../../platform/watch-file";
@@ -22,9 +26,13 @@ const labFileSuffix = ".lab.ts";
 export const affectsLabList = (uri: vscode.Uri): boolean =>
   uri.path.endsWith(labFileSuffix) || baseName(uri) === labsFolder;
 
-interface UserFile {
-  readonly id: string;
+interface FoundFile {
   readonly uri: vscode.Uri;
+  readonly origin: "labs" | "guide" | "personal";
+}
+
+interface UserFile extends FoundFile {
+  readonly id: string;
   readonly text: string;
   readonly description: LabDescription;
 }
@@ -59,6 +67,14 @@ export class UserLabs implements vscode.Disposable {
   /** Serialises compilations, because a save is often reported twice, and a new file while it is being opened. */
   readonly #queue = new Queue();
   #index = knownLabs;
+  readonly #hung: HungLabs;
+  readonly #personalFolders: () => readonly vscode.Uri[];
+
+  /** `personalFolders` lists the folders outside the workspace whose simulations are registered too. */
+  constructor(state: StateStore, personalFolders: () => readonly vscode.Uri[] = () => []) {
+    this.#hung = new HungLabs(state);
+    this.#personalFolders = personalFolders;
+  }
 
   /** Every simulation that can be opened, as of the last scan. */
   get known(): LabIndex {
@@ -68,18 +84,21 @@ export class UserLabs implements vscode.Disposable {
   /** Scans the workspace, and registers its simulations for links, lists and sessions. */
   async read(): Promise<LabIndex> {
     if (!this.#isWatching) this.#watch();
-    const found = await filesIn(vscode.workspace.workspaceFolders ?? []);
-    const files = await Promise.all(found.map((uri) => this.#read(uri)));
-    const earlier = new Set(this.#files.keys());
+    const found = await filesIn(vscode.workspace.workspaceFolders ?? [], this.#personalFolders());
+    const files = await Promise.all(found.map((file) => this.#read(file)));
+    const earlier = new Map(this.#files);
     this.#files.clear();
     for (const file of files.filter((each) => each !== undefined)) {
       const isDuplicate = builtInLabs.some(({ id }) => id === file.id) || this.#files.has(file.id);
-      if (isDuplicate) this.#problems.set(file.uri, { reason: duplicateIdMessage(file.id) });
-      else this.#files.set(file.id, file);
+      if (!isDuplicate) this.#files.set(file.id, file);
+      // A draft that has been shared is also in a guide folder.
+      else if (file.origin !== "personal") this.#problems.set(file.uri, { reason: duplicateIdMessage(file.id) });
     }
-    // A simulation that reappears, for example after a checkout, may have changed while it was missing.
+    // A simulation that reappears, for example after a checkout, may have changed while it was missing, and
+    // nothing watches the personal folders.
     for (const file of this.#files.values())
-      if (!earlier.has(file.id) && this.#compilations.has(file.id)) void this.#queue.run(() => this.#recompile(file));
+      if (earlier.get(file.id) !== file && this.#compilations.has(file.id))
+        void this.#queue.run(() => this.#recompile(file));
     this.#index = indexLabs([...this.#files.values()].map(({ description }) => description));
     return this.#index;
   }
@@ -88,12 +107,27 @@ export class UserLabs implements vscode.Disposable {
     return this.#files.get(id)?.uri;
   }
 
+  /** Whether a simulation cannot run until the user trusts the workspace. */
+  awaitsTrust(id: string): boolean {
+    const file = this.#files.get(id);
+    return file?.origin === "labs" && !hasDraftMark(file.text) && !vscode.workspace.isTrusted;
+  }
+
   /** Rejects with a message for the user if the simulation cannot run. */
   async codeOf(id: string): Promise<UserLabCode> {
     const file = this.#files.get(id);
     if (!file) throw new Error(vscode.l10n.t("This workspace has no simulation “{0}”.", id));
-    if (!vscode.workspace.isTrusted) throw new Error(untrustedWorkspaceMessage());
+    if (this.awaitsTrust(id)) throw new Error(untrustedWorkspaceMessage());
     const { code } = this.#compilations.get(id) ?? (await this.#queue.run(() => this.#compile(file)));
+    if (this.#hung.has(code)) {
+      // The title is not named, because a notification would turn Markdown in it into a link.
+      const message = vscode.l10n.t(
+        "The simulation “{0}” had to be stopped when it last ran, so it was not started.",
+        id,
+      );
+      void this.#hung.offerRetry(id, message).then((isWanted) => isWanted && this.#changed.fire(code));
+      throw new Error(message);
+    }
     const problem = this.#broken.get(id);
     if (problem) this.#failed.fire({ lab: id, problem });
     return code;
@@ -104,6 +138,7 @@ export class UserLabs implements vscode.Disposable {
     const file = this.#files.get(lab);
     const compiled = this.#compilations.get(lab);
     if (!file || compiled?.code.version !== version) return;
+    if (problem?.hasHung && !compiled.code.isTrusted) this.#hung.add(compiled.code);
     compiled.problem = problem;
     this.#problems.set(file.uri, problem);
   }
@@ -153,7 +188,7 @@ export class UserLabs implements vscode.Disposable {
   /** Updates the description only after the new code has been sent to the webview. */
   async #reload(file: UserFile): Promise<void> {
     await this.#recompile(file);
-    const reread = await this.#read(file.uri);
+    const reread = await this.#read(file);
     if (reread) this.#files.set(file.id, reread);
   }
 
@@ -162,8 +197,9 @@ export class UserLabs implements vscode.Disposable {
     try {
       const after = await this.#compile(file, readSource);
       const wasBroken = this.#broken.delete(file.id);
-      // Check for trust first: compiling runs nothing, but a webview runs any new code that it receives.
-      if ((wasBroken || after !== before) && vscode.workspace.isTrusted) this.#changed.fire(after.code);
+      // Compiling runs nothing, but a webview runs any new code that it receives.
+      const mayRun = !this.awaitsTrust(file.id) && !this.#hung.has(after.code);
+      if ((wasBroken || after !== before) && mayRun) this.#changed.fire(after.code);
     } catch (error) {
       const problem = problemIn(error);
       this.#broken.set(file.id, problem);
@@ -171,7 +207,7 @@ export class UserLabs implements vscode.Disposable {
     }
   }
 
-  async #read(uri: vscode.Uri): Promise<UserFile | undefined> {
+  async #read({ uri, origin }: FoundFile): Promise<UserFile | undefined> {
     const id = baseName(uri).slice(0, -labFileSuffix.length);
     const text = await textOf(uri);
     if (text === undefined) return undefined;
@@ -195,7 +231,7 @@ export class UserLabs implements vscode.Disposable {
         statedRules,
         ...(partial && { partial }),
       };
-      return { id, uri, text, description };
+      return { id, uri, origin, text, description };
     } catch (error) {
       this.#problems.set(uri, problemIn(error));
       // Keep the previous description while the file has a syntax error.
@@ -207,25 +243,27 @@ export class UserLabs implements vscode.Disposable {
         scenarios: [],
         partial: true,
       };
-      return { id, uri, text, description };
+      return { id, uri, origin, text, description };
     }
   }
 
   /** On failure, shows the problem in the editor and rethrows it. */
-  async #compile({ id, uri }: UserFile, readSource = textOf): Promise<Compilation> {
+  async #compile({ id, uri, origin }: UserFile, readSource = textOf): Promise<Compilation> {
     const { compileSimulation } = await lazy.compiling();
     const folder = vscode.Uri.joinPath(uri, "..");
     const compiling = compileSimulation(baseName(uri));
     try {
       let step = compiling.next();
       while (!step.done) step = compiling.next(await readSource(vscode.Uri.joinPath(folder, step.value)));
-      const { code, paths } = step.value;
+      const { code, paths, isDraft } = step.value;
+      const isTrusted =
+        origin === "labs" && vscode.workspace.isTrusted && !isDraft && (await areOwnFiles(folder, paths));
       const before = this.#compilations.get(id);
-      const isSame = before?.code.code === code;
+      const isSame = before?.code.code === code && before.code.isTrusted === isTrusted;
       this.#problems.set(uri, isSame ? before.problem : undefined);
       if (isSame) return before;
       const compilation: Compilation = {
-        code: { lab: id, version: (before?.code.version ?? 0) + 1, code },
+        code: { lab: id, version: (before?.code.version ?? 0) + 1, code, isTrusted },
         files: paths.map((path) => vscode.Uri.joinPath(folder, path).toString()),
       };
       this.#compilations.set(id, compilation);
@@ -246,16 +284,25 @@ export const untrustedWorkspaceMessage = (): string =>
 const duplicateIdMessage = (id: string): string =>
   vscode.l10n.t("There is another simulation called “{0}”. Give this file a different name.", id);
 
-async function filesIn(projects: readonly vscode.WorkspaceFolder[]): Promise<readonly vscode.Uri[]> {
-  const folders = await Promise.all(
-    projects.map(async ({ uri }) => [vscode.Uri.joinPath(uri, labsFolder), ...(await guideFoldersIn(uri))]),
-  );
+/** Of two files with one name, the earlier is used. */
+async function filesIn(
+  projects: readonly vscode.WorkspaceFolder[],
+  personalFolders: readonly vscode.Uri[],
+): Promise<readonly FoundFile[]> {
+  const inProjects = projects.flatMap(({ uri }) => [
+    labFilesIn([vscode.Uri.joinPath(uri, labsFolder)], "labs"),
+    guideFoldersIn(uri).then((folders) => labFilesIn(folders, "guide")),
+  ]);
+  return (await Promise.all([...inProjects, labFilesIn(personalFolders, "personal")])).flat();
+}
+
+async function labFilesIn(folders: readonly vscode.Uri[], origin: FoundFile["origin"]): Promise<readonly FoundFile[]> {
   const found = await Promise.all(
-    folders.flat().map(async (folder) =>
+    folders.map(async (folder) =>
       (await listFolder(folder))
         .filter((name) => name.endsWith(labFileSuffix))
         .toSorted()
-        .map((name) => vscode.Uri.joinPath(folder, name)),
+        .map((name) => ({ uri: vscode.Uri.joinPath(folder, name), origin })),
     ),
   );
   return found.flat();

@@ -5,6 +5,7 @@ import type { labHostContract, LinkingSentence, paneRunCoreContract, paneRunEdit
 import type { NoteBacklink } from "../../../wire/note-backlink";
 import type { RpcHandlers } from "../../../wire/rpc";
 import type { CoreServices } from "../../library/core";
+import { compileDraft } from "../../library/simulations/compile-draft";
 import { builtInLabs } from "../../library/simulations/known-labs";
 import { executeCommand } from "../../platform/commands";
 import type { RealProgramRunner } from "./real-programs";
@@ -102,6 +103,7 @@ export function paneRunHandlers(page: LabPage, dependencies: LabHandlerDependenc
   };
   return {
     ...pageHandlers(page, dependencies),
+    compileDraft: ({ lab, text }) => compileDraft(lab, text),
     keepRun: (saved) => handlersOf(saved.setup.lab).place(saved),
     laterRun: ({ lab, kept }) => ({ saved: progress.laterLab(lab, kept) ?? null }),
     labHasPaper: ({ lab }) => handlersOf(lab).hasPaper({}),

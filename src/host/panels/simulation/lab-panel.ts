@@ -30,6 +30,7 @@ export interface LabPanelStart {
 export class LabPanel {
   readonly #link: PageConnection<typeof labHostContract, typeof labPageContract>;
   readonly #resources: PanelResources;
+  readonly #userLabs: CoreServices["userLabs"];
   /** What the page opens once it is ready; empty if the page restores its own state. */
   #start: LabPanelStart;
 
@@ -61,6 +62,7 @@ export class LabPanel {
     if (start.file === undefined) panel.title = lab.title;
     panel.iconPath = resources.icon("lab");
     this.#resources = resources;
+    this.#userLabs = dependencies.userLabs;
     if (this.#opensAtPoster) void this.#loadWithPoster();
     else this.reload();
   }
@@ -98,7 +100,7 @@ export class LabPanel {
     const { webview } = this.panel;
     const { id, kind, title } = this.lab;
     this.#link.disconnect();
-    if (isWorkspaceLab(this.lab) && !vscode.workspace.isTrusted)
+    if (this.#userLabs.awaitsTrust(id))
       return showMessageInPanel(this.panel, this.#resources, {
         heading: title,
         sentence: untrustedWorkspaceMessage(),

@@ -11,7 +11,7 @@ import type { Casts } from "../../../reading/model/scene";
 import { importWithRetry } from "../../platform/import-with-retry";
 import { guideLab } from "./cast-lab";
 import type * as EngineModule from "./lab-worker";
-import { type UserLabPort, runUserCode, workerScript } from "./user-code";
+import { type CompiledDraft, type UserLabPort, runUserCode, workerScript } from "./user-code";
 import { toTrialProblem } from "./trial-problem";
 import type { WorkHandler } from "./worker-messages";
 
@@ -44,6 +44,11 @@ let userLabPort: UserLabPort | undefined;
 /** Enables the page to load simulations from the workspace. */
 export function enableUserLabs(port: UserLabPort): void {
   userLabPort = port;
+}
+
+/** Has the host compile a model's simulation, which is not a file yet. The code runs only in the sandbox. */
+export function compileDraft(lab: string, text: string): Promise<CompiledDraft> {
+  return userLabPort?.compile?.(lab, text) ?? Promise.reject(new Error("Only the editor can check a simulation."));
 }
 
 /** Returns whether a simulation can be rendered: it is built in, or it has already run in this page. */
@@ -88,7 +93,7 @@ export function reportRuntimeError(lab: UserLab): void {
   const error = lab.thrown();
   if (!code || !error || reported.has(lab)) return;
   reported.add(lab);
-  userLabPort?.ran?.({ lab: lab.id, version: code.version, problem: toTrialProblem(error) ?? null });
+  userLabPort?.ran?.({ lab: lab.id, version: code.version, problem: toTrialProblem(error) });
 }
 const reported = new WeakSet<UserLab>();
 
@@ -140,7 +145,7 @@ export async function loadWorkerSource(id: string): Promise<string> {
   const code = userLabCode.get(id);
   if (code) {
     const { default: shared } = await importWithRetry<EngineFile>("engine.js");
-    return workerScript(code, String(shared), "engine.serveUserLab");
+    return workerScript(code, String(shared), "serveUserLab");
   }
   if (studyIds.includes(id)) {
     const study = await studyFile(id);

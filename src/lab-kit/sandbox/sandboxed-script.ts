@@ -1,0 +1,43 @@
+// Runs a compiled simulation in QuickJS, behind the interface of one that runs directly.
+import type { CompiledScript } from "../public/kit";
+import { Bridge } from "./bridge";
+import { type MachineImage, startMachine } from "./machine";
+import { type HostServices, scriptId } from "./wire";
+
+type ScopeFor = Parameters<CompiledScript>[0];
+
+/** QuickJS has no `Intl`, so the host formats and compares text for it, always in English. */
+const formats: HostServices["formats"] = {
+  number: (options, value) => Number(value).toLocaleString("en", options),
+  list: (options, items) => new Intl.ListFormat("en", options).format(items),
+  plural: (options, count) => new Intl.PluralRules("en", options).select(count),
+  compare: (options, a, b) => String(a).localeCompare(b, "en", options),
+};
+
+/** Nothing of `code` runs until the script is called. */
+export async function createSandboxedScript(image: MachineImage, code: string): Promise<CompiledScript> {
+  const machine = await startMachine(image, (request) => bridge.answer(request));
+  const bridge: Bridge = new Bridge(machine.serve);
+
+  function run(scopeFor: ScopeFor): unknown {
+    // A lab stays on this side, and the guest knows it by its index.
+    const labs: unknown[] = [];
+    let hasStarted = false;
+    const servicesFor = (...args: Parameters<ScopeFor>): HostServices => {
+      if (hasStarted) throw new Error("The simulation asked for something that it was not given.");
+      hasStarted = true;
+      const { kit, $loop, $call } = scopeFor(...args);
+      const protocol: HostServices["protocol"] = (definition) => {
+        const lab = kit.protocol(definition);
+        return { title: lab.title, index: labs.push(lab) - 1 };
+      };
+      // Standard output is reserved for a command's results.
+      const log = (...values: unknown[]): void => console.warn(...values);
+      return { protocol, cue: kit.cue, countRounds: $loop, countCalls: $call, formats, log };
+    };
+    machine.load(code);
+    const exported = bridge.call(scriptId, [{ servicesFor }]) as { readonly index?: unknown } | null | undefined;
+    return labs.find((_, index) => index === exported?.index);
+  }
+  return Object.assign(run, { sandbox: machine });
+}

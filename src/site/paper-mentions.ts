@@ -6,6 +6,8 @@ import { type LabDescription, labSummaries, ruleDescriptions, statedRules } from
 import { findLocationMentions } from "../reading/papers/location";
 import { haveSameGuide, resolvePaper } from "../reading/papers/resolve-paper";
 import { lendersTo } from "../reading/session/guide-folder";
+import { simulationsIn } from "../reading/remarks/remark";
+import { remarksSourceOf } from "../reading/session/remarks-file";
 import { referencedLabIds } from "../reading/model/referenced-labs";
 import type { Reading, Session } from "../reading/model/session";
 import type { PaperDescription, PaperMention } from "../wire/paper";
@@ -77,24 +79,31 @@ const ruleMentions = (lab: LabDescription): readonly PaperMention[] =>
 const citations = new Map<string, { readonly title: string }>();
 const citationOf = (title: string): { readonly title: string } => getOrInsert(citations, title, () => ({ title }));
 
-/** Returns the rules that a reading states: those of its guides' own simulations, or else of the built-in ones. */
+/**
+ * Returns the rules that a reading states: those of its guides' own simulations, or else of the built-in ones, and then
+ * those of its commentary's. `personal` has the ids of the simulations in a commentary that has not been shared.
+ */
 export function rulesStatedIn(
   reading: Reading,
   session: Session,
   labs: readonly LabDescription[],
+  personal: readonly string[] = [],
 ): Pick<PaperDescription, "stated"> {
+  const drafted = [...personal, ...simulationsIn(remarksSourceOf(session, reading)?.text ?? "")];
   const guides = lendersTo(session, reading.id);
   const paper = guides.at(-1)?.listed ?? reading;
   const used = [session, ...guides.map((guide) => guide.session)].flatMap((each) => referencedLabIds(each));
-  const own = labs.flatMap((lab) => (used.includes(lab.id) && lab.statedRules) || []);
-  const found = [own, statedRules]
+  const rulesOf = (ids: readonly string[]) => labs.flatMap((lab) => (ids.includes(lab.id) && lab.statedRules) || []);
+  const written = [rulesOf(used.filter((id) => !drafted.includes(id))), statedRules]
     .map((all) => all.filter(({ paper: title }) => haveSameGuide(citationOf(title), paper)))
     .find(({ length }) => length > 0);
-  if (!found) return {};
+  // A draft was checked against this paper, however it cites it.
+  const found = [...(written ?? []), ...rulesOf(drafted)];
+  if (found.length === 0) return {};
   const vocabulary = found.find((rule) => rule.vocabulary)?.vocabulary;
   const rules = found.map(({ paper: _paper, vocabulary: _vocabulary, section: _section, ...rule }) => rule);
-  // One page of an article need not bear the reading's title.
-  const title = isArticle(paper.kind) ? "" : (resolvePaper(paper).known ?? paper).title;
+  // One page of an article need not bear the reading's title, and a commentary's may only have been guessed.
+  const title = isArticle(paper.kind) || !written ? "" : (resolvePaper(paper).known ?? paper).title;
   return { stated: { title, rules, ...(vocabulary !== undefined && { vocabulary }) } };
 }
 

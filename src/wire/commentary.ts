@@ -16,6 +16,8 @@ const commentarySchema = z.object({
   isFinished: z.boolean(),
   /** The passages whose remarks the reader has deleted, each with "…" between its fragments. */
   deleted: z.array(z.string()),
+  /** Why the paper has no simulation, if a model has said that it cannot have one. */
+  noProtocol: z.optional(z.string()),
 });
 export type Commentary = z.infer<typeof commentarySchema>;
 
@@ -31,6 +33,18 @@ export const commentaryContract = {
       isFinished: z.boolean(),
     }),
   },
+  /** Writes a simulation that has passed the gate beside the file, and adds its remarks. Returns its id. */
+  addSimulation: {
+    params: z.extend(readingSchema, {
+      code: z.string().check(z.maxLength(200_000)),
+      about: markdown,
+      remarks: z.readonly(
+        z.array(z.object({ heading: z.string(), markdown, follows: z.optional(z.string()), joins: z.boolean() })),
+      ),
+    }),
+    result: z.object({ lab: z.string() }),
+  },
+  recordNoProtocol: { params: z.extend(readingSchema, { reason: z.string().check(z.maxLength(1000)) }) },
   /** Writes it as a guide folder, once the user has confirmed. */
   shareCommentary: { params: readingSchema },
   /** Opens the file that has the drafted remarks, which is the group's once they are shared. */
@@ -39,7 +53,7 @@ export const commentaryContract = {
   deleteRemark: { params: z.extend(readingSchema, { remark: z.string() }) },
   /** Undoes the last `deleteRemark`. */
   restoreRemark: { params: readingSchema },
-  /** Deletes the reader's own commentary, once they have confirmed. */
+  /** Deletes the reader's own commentary and its simulations, once they have confirmed. */
   deleteCommentary: { params: readingSchema },
 } as const satisfies RpcContract;
 

@@ -17,10 +17,11 @@ import {
 } from "../../reading/notes/paper-index";
 import { pictureIdIn } from "../../reading/notes/picture-names";
 import { ignoring } from "../../wire/failures";
+import { simulationsIn } from "../../reading/remarks/remark";
 import { standaloneSeasonName } from "../library/built-in-sessions";
 import type { CoreServices } from "../library/core";
 import { markdownFor, type NoteFiles, noteFilesFor } from "../library/note-locations";
-import { commentariesIn } from "../library/papers/commentary-files";
+import { commentariesIn, simulationBeside } from "../library/papers/commentary-files";
 import { ownsIdIn } from "../library/papers/paper-list";
 import { indexIn } from "../library/papers/standalone-papers";
 import {
@@ -230,6 +231,10 @@ async function moveOrMerge(
 async function moveCommentary({ files }: HomeServices, change: HomeChange, file: vscode.Uri): Promise<"moved"> {
   const target = samePlace(change, file);
   if (await exists(target)) throw new Error(vscode.l10n.t("The new folder has another commentary of this name."));
+  for (const id of simulationsIn(await readText(file))) {
+    const [from, to] = [simulationBeside(file, id), simulationBeside(target, id)];
+    if ((await exists(from)) && !(await exists(to))) await moveFile(files, from, to);
+  }
   await moveFile(files, file, target);
   return "moved";
 }

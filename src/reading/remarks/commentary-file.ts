@@ -7,12 +7,14 @@
 //   model: "Some Model"
 //   unfinished: true                  until the last of the model's replies has arrived
 //   deleted: "A passage ¶ Another"    until then, the passages whose remarks the reader has deleted
+//   noProtocol: "Some Model says …"   why the paper has no simulation
 //   ---
 //
 // Each edit leaves the reader's own corrections as they are, and changes nothing if it is repeated.
 import { collapseWhitespace } from "../../base/text";
 import { endingInBlankLine, keepingLineEndings, withLineFeeds } from "../lossless";
 import { findFrontMatter, propertyIn, withoutFrontMatter } from "../markdown/front-matter";
+import { withoutMarks } from "../model/inert-text";
 import type { LabRegistry, Reading } from "../model/session";
 import { remarksFolder } from "../session/remarks-file";
 import { parseRemarks } from "./parse-remarks";
@@ -71,6 +73,15 @@ export const withAddition = (text: string, header: CommentaryHeader, addition: C
     return (addition.isFinished ? head.replace(unfinishedLine, "").replace(deletedLine, "") : head) + body;
   });
 
+/** `reason` is a whole sentence, which names the model. */
+export const withNoProtocol = (text: string, reason: string): string =>
+  keepingLineEndings(text, (before) => {
+    const { opening, yaml, closing, bodyOffset } = findFrontMatter(before) ?? {};
+    if (yaml === undefined) return before;
+    const fields = yaml.replace(/^noProtocol:[^\n]*\n/m, "") + yamlFields({ noProtocol: withoutMarks(reason) });
+    return opening + fields + closing + before.slice(bodyOffset);
+  });
+
 function parseBody(text: string, registry: LabRegistry) {
   const context = { groups: [], registry, home: () => undefined };
   return parseRemarks(withoutFrontMatter(text), { id: commentaryReading, title: "" }, context);
@@ -125,11 +136,15 @@ export function renderCommentary(text: string, { season, session, reading }: Sub
 /** A title that is too short to identify a paper still finds a guide that has it as its short name. */
 const shortLengthMax = 24;
 
-/** Returns the files of a guide folder named `id`, which hold a commentary without its private remarks. */
-export function commentaryAsGuide(text: string, id: string, paper: Reading) {
+/**
+ * Returns the files of a guide folder named `id`, which hold a commentary without its private remarks.
+ * `labs` are the ids of the simulations that go with it.
+ */
+export function commentaryAsGuide(text: string, id: string, paper: Reading, labs: readonly string[] = []) {
   const { kind, title, authors, year, venue, link, sameAs } = paper;
   const path = `${remarksFolder}/${id}.md`;
-  const guide = yamlFields({ id, title, short: title.length <= shortLengthMax ? title : undefined });
+  const short = title.length <= shortLengthMax ? title : undefined;
+  const guide = yamlFields({ id, title, short, labs: labs.length > 0 ? labs : undefined });
   const reading = yamlFields(
     { role: "primary", kind, title, authors, year, venue, link, sameAs, remarks: path },
     "    ",

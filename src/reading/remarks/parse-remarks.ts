@@ -7,6 +7,7 @@
 //   The answer.                                      followed by an optional table of symbols
 //   [A claim](evidence:9 "the paper's words")        anywhere in the text
 //   1. [A step](step:asked) of the walkthrough.      optional too
+//   ## About the simulation ID                       what was checked of a drafted simulation, in paragraphs
 import type { Token } from "markdown-it";
 import { collapseWhitespace, lettersAndDigits } from "../../base/text";
 import { isCastFence, plainText } from "../markdown/blocks-plugin";
@@ -19,7 +20,7 @@ import { readSteps } from "../path/steps";
 import { withoutPrivateTags } from "../publishing/privacy";
 import { readCasts, sceneProblems } from "../scenes/check-scenes";
 import { type Block, hrefOf, lineOf, phrasesIn, switchesIn, titleOf } from "../scenes/find-scenes";
-import type { Cue, Scene } from "../model/scene";
+import { type Cue, labOf, type Scene } from "../model/scene";
 import { parseCue, parseSceneOptions } from "../scenes/scene-syntax";
 import { normalisedSource } from "../markdown/yaml/front-matter";
 import { checkSyntax } from "../session/parse-body";
@@ -28,6 +29,7 @@ import { parseSectionName } from "../session/parse-plan";
 import { type Problem, Problems } from "../model/problem";
 import type { LabRegistry, Reading } from "../model/session";
 import { evidenceLinksAsSpans } from "./evidence-links";
+import { splitJoins, takesRun, withRun } from "./joined-remarks";
 import {
   briefHeading,
   evidenceScheme,
@@ -37,6 +39,8 @@ import {
   type Remark,
   remarkId,
   type Remarks,
+  type SimulationReport,
+  simulationsIn,
   type WalkthroughStep,
 } from "./remark";
 import { endOf, type RemarkBlocks, remarksSections, type RemarksSection, stepNamedBy } from "./remark-blocks";
@@ -78,9 +82,13 @@ export function parseRemarks(source: string, reading: PlannedReading, context: M
   const lines = new Map<string, RemarkLines>();
   let step = readSteps(reading)[0]?.id ?? "";
   const paragraphs: string[] = [];
+  const reports: SimulationReport[] = [];
   for (const section of remarksSections(tokens)) {
-    if (section.title === briefHeading && section.remarks.length === 0) {
-      paragraphs.push(...section.lead.flatMap(inlinesOf).map((inline) => render([inline])));
+    const [lab] = simulationsIn(`## ${section.title}`);
+    if ((section.title === briefHeading || lab !== undefined) && section.remarks.length === 0) {
+      const texts = section.lead.flatMap(inlinesOf).map((inline) => render([inline]));
+      if (lab === undefined) paragraphs.push(...texts);
+      else reports.push({ lab, summary: texts[0] ?? "", details: texts.slice(1) });
       continue;
     }
     step = stepOf(section, reading, problems) ?? step;
@@ -98,13 +106,13 @@ export function parseRemarks(source: string, reading: PlannedReading, context: M
       const id = remarkId(openingWords(fragments), lines);
       const blocksOfType = (wanted: string): readonly Block[] => rest.filter(([{ type }]) => type === wanted);
       const prose = rest.filter(([{ type }]) => proseTypes.includes(type));
-      const scene = { id: `remark:${id}`, ...sceneOf(blocks, [quotation, ...prose], registry, warn) };
+      const [joins, options] = splitJoins(titleOf(blocks.link));
+      const scene = { id: `remark:${id}`, ...sceneOf(blocks, options, [quotation, ...prose], registry, warn) };
       const page = pagePattern.exec(inlinesOf(quotation).at(-1)?.content ?? "")?.[1];
       const inlines = prose.flatMap(inlinesOf);
       numberPhrases(inlines, phrasesIn(quotation).length);
       checkText(blocks, rest, warn);
-      lines.set(id, { cue: lineOf(blocks.cue), quotation: lineOf(quotation), end: endOf(blocks) });
-      remarks.push({
+      const remark: Remark = {
         id,
         step,
         scene: { ...scene, headline: scene.headline || stepName },
@@ -115,11 +123,24 @@ export function parseRemarks(source: string, reading: PlannedReading, context: M
         walkthrough: walkthroughOf(blocksOfType("ordered_list_open").flatMap(inlinesOf), render),
         text: inlines.map(({ children }) => plainText(children ?? [])).join(" "),
         symbols: blocksOfType("table_open").flatMap((table) => symbolsIn(table, render, warn)),
-      });
+      };
+      const own = { cue: lineOf(blocks.cue), quotation: lineOf(quotation), end: endOf(blocks) };
+      const above = blocks === section.remarks[0] ? undefined : remarks.at(-1);
+      if (above && above.id === joins && takesRun(above)) {
+        remarks.splice(-1, 1, withRun(above, remark));
+        lines.set(above.id, { ...own, ...lines.get(above.id), end: own.end });
+      } else {
+        remarks.push(remark);
+        lines.set(id, own);
+      }
     }
   }
   const brief = paragraphs.length > 0 && { brief: { paragraphs } };
-  return { remarks, ...brief, casts: readCasts(tokens, registry, warn), lines, problems: problems.all() };
+  const reported = remarks.map((remark) => {
+    const simulation = reports.find(({ lab }) => lab === labOf(remark.scene.cue));
+    return simulation ? { ...remark, simulation } : remark;
+  });
+  return { remarks: reported, ...brief, casts: readCasts(tokens, registry, warn), lines, problems: problems.all() };
 }
 
 /** Without a written plan, the reader's own comes from the PDF's headings, and names its steps in the same way. */
@@ -138,12 +159,13 @@ function stepOf({ title, line, remarks }: RemarksSection, reading: PlannedReadin
 
 function sceneOf(
   { cue: block, link }: RemarkBlocks,
+  title: string,
   passage: readonly Block[],
   registry: LabRegistry,
   warn: Warn,
 ): Omit<Scene, "id"> {
   const report = (message: string): void => warn(message, lineOf(block));
-  const { waits, ...options } = parseSceneOptions(titleOf(link), report);
+  const { waits, ...options } = parseSceneOptions(title, report);
   if (waits) report(`"wait" is only for a question's link.`);
   const phrases = passage.flatMap(phrasesIn);
   const scene = {

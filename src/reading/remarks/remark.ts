@@ -33,6 +33,14 @@ export interface WalkthroughStep {
   readonly phrase?: number | undefined;
 }
 
+/** What was checked of a simulation that a model has drafted. Its texts are inline HTML. */
+export interface SimulationReport {
+  readonly lab: string;
+  /** One line. */
+  readonly summary: string;
+  readonly details: readonly string[];
+}
+
 export interface Remark extends Drafted {
   /** Derived from the passage's first words, so it is stable when other remarks are added or the text is reworded. */
   readonly id: string;
@@ -55,6 +63,10 @@ export interface Remark extends Drafted {
   readonly text: string;
   /** The symbols that this remark defines. */
   readonly symbols: readonly KeyRow[];
+  /** Set if the picture is a drafted simulation. */
+  readonly simulation?: SimulationReport;
+  /** The name of the paper's figure that was the picture until a run joined the remark. */
+  readonly figure?: string;
   /** Set on its author's page if the remark is withheld. */
   readonly isPrivate?: boolean;
   /** Set if the headline is only the name of the plan's step, and so asks nothing. */
@@ -80,6 +92,15 @@ export const briefTitle = "The paper in brief";
 
 /** Opens the brief's paragraph on the paper's weak points. */
 export const doubtLabel = "What to doubt";
+
+/** Heads a simulation's report in a remarks file, followed by the simulation's id. */
+export const simulationHeading = "About the simulation";
+
+/** Returns the ids of the drafted simulations on which a remarks file reports. */
+export const simulationsIn = (text: string): readonly string[] =>
+  [...text.matchAll(new RegExp(String.raw`^## ${simulationHeading} ([\w-]+)[ \t\r]*$`, "gm"))].flatMap(
+    ([, id]) => id ?? [],
+  );
 
 /** Starts the destination of a link from a claim to its evidence. The page follows, and the title has the words. */
 export const evidenceScheme = "evidence:";

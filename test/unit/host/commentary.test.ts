@@ -1,5 +1,8 @@
 // The file of a reader's own commentary, its way to the group, and the obstacles on the route through an MCP server.
 import { expect, it, vi } from "vitest";
+import { allSessions } from "../../../src/host/library/catalogue";
+import { whereToOpen } from "../../../src/host/library/where-to-open";
+import { guardWrites } from "../../../src/host/platform/group-gate";
 import { world } from "../../stand-in/vscode";
 import { home } from "../../stand-in/window";
 import { boats, clubFiles, openBoats, openClub, sessionFile } from "./club";
@@ -63,6 +66,69 @@ it("a shared commentary is the session's, is corrected in the group's file, and 
   await call("deleteRemark", { reading, remark: "the-tide" });
   await expect(call("shareCommentary", { reading })).rejects.toThrow("already has remarks");
   expect([filesWith("Why tide"), filesWith("Why pier").length]).toEqual([[], 1]);
+});
+
+const code = `import { protocol } from "./lab-kit";
+export default protocol({
+  title: "Tides",
+  paper: "Another title",
+  rules: { wait: { title: "Boats wait", statement: "A boat waits.", inPaper: { phrase: "must wait" } } },
+});
+`;
+const run = {
+  heading: "§1",
+  markdown: "> [Who waits?](lab:sim/start)\n\n> The [pier](rule:sim/wait)\n\nA boat.",
+  follows: "the-pier",
+  joins: true,
+};
+const simulation = { reading, code, about: "Checked for two boats.", remarks: [run] };
+
+it("a simulation needs no trust, gives its paper switches, and is deleted with its commentary", async () => {
+  const { call, services, filesWith } = await withCommentary({ isTrusted: false, user: agreeing });
+  const { lab } = await call("addSimulation", simulation);
+  await call("addSimulation", simulation);
+  const { remarks } = (await call("commentary", { reading })).commentary!.remarks;
+  expect(remarks.map(({ scene, simulation: report }) => [scene.headline, report?.lab])).toEqual([
+    ["Why tide?", undefined],
+    ["Why pier?", lab],
+  ]);
+  expect([filesWith("Tides"), filesWith("only in the sandbox", home)]).toEqual([[], [`commentaries/${lab}.lab.ts`]]);
+  expect((await call("codeOf", { lab })).isTrusted).toBe(false);
+  expect((await call("paperInfo", { reading })).paper?.stated?.rules).toMatchObject([{ lab, id: "wait" }]);
+  await call("deleteCommentary", { reading });
+  expect([filesWith("", `${home}/commentaries`), services.library.known.find(lab)]).toEqual([[], undefined]);
+});
+
+it("a simulation whose remarks cannot be saved leaves nothing behind", async () => {
+  const { call, disk } = await withCommentary();
+  const before = disk.textsUnder(`${home}/commentaries`);
+  const guard = guardWrites(async ({ path }) => {
+    if (path.endsWith(".md")) throw new Error("The disk is full.");
+  });
+  await expect(call("addSimulation", simulation)).rejects.toThrow("The disk is full.");
+  guard.dispose();
+  expect(disk.textsUnder(`${home}/commentaries`)).toEqual(before);
+});
+
+it("a simulation is shared with its commentary, and ▷ opens its paper at its first remark", async () => {
+  const { call, services, filesWith } = await withCommentary({ user: agreeing });
+  const { lab } = await call("addSimulation", simulation);
+  await call("shareCommentary", { reading });
+  expect(filesWith("Tides")).toEqual([`sessions/scheduling-boats-in-a-small-harbour/${lab}.lab.ts`]);
+  expect((await call("remarks", { reading })).remarks[1]?.simulation?.summary).toBe("Checked for two boats.");
+  expect((await call("paperInfo", { reading })).paper?.stated?.rules).toMatchObject([{ lab, id: "wait" }]);
+  const workbench = await services.sessions.workbench();
+  const entry = allSessions(workbench.catalogue).find(({ labs }) => labs[0]?.id === lab)!;
+  expect([entry.problems, entry.remarksFiles]).toEqual([[], []]);
+  const place = whereToOpen({ kind: "simulation", lab: entry.labs[0]!, source: { kind: "row", entry } }, workbench);
+  expect(place).toMatchObject({ kind: "beside", passage: { anchor: expect.stringMatching(/--the-pier$/) } });
+});
+
+it("nothing is shared if a simulation's code has a private line", async () => {
+  const { call, filesWith } = await withCommentary({ user: agreeing });
+  await call("addSimulation", { ...simulation, code: `${code}// Ann's idea #private` });
+  await expect(call("shareCommentary", { reading })).rejects.toThrow(/Nothing was shared. Line 7 of/);
+  expect([filesWith("Tides"), filesWith("Why tide")]).toEqual([[], []]);
 });
 
 it("a commentary on a paper with a short title is shared only once", async () => {

@@ -77,16 +77,17 @@ describe("the chosen folder", () => {
     expect([world.settings, world.messages]).toEqual([{ "idsrg.notes.home": expected }, []]);
   });
 
-  it("gets the commentaries, and none is written over", async () => {
+  it("gets the commentaries with their simulations, and none is written over", async () => {
     const reader = await openHomes({
-      [`${home}/commentaries/boats.md`]: "Corrected",
+      [`${home}/commentaries/boats.md`]: "## About the simulation tide",
+      [`${home}/commentaries/tide.lab.ts`]: "Code",
       [`${home}/commentaries/oil.md`]: "Old",
       [`${vault}/commentaries/oil.md`]: "New",
     });
     await choose(reader);
     expect([home, vault].map((root) => reader.disk.textsUnder(`${root}/commentaries`))).toEqual([
       { "oil.md": "Old" },
-      { "boats.md": "Corrected", "oil.md": "New" },
+      { "boats.md": "## About the simulation tide", "tide.lab.ts": "Code", "oil.md": "New" },
     ]);
     expect(world.messages).toContain(stayed("oil.md: The new folder has another commentary of this name."));
   });

@@ -17,6 +17,10 @@ export async function commentariesIn(root: vscode.Uri): Promise<readonly vscode.
   return names.toSorted().map((name) => vscode.Uri.joinPath(folderIn(root), name));
 }
 
+/** A drafted simulation lies beside its commentary, and beside the guide.md of a commentary that has been shared. */
+export const simulationBeside = (file: vscode.Uri, id: string): vscode.Uri =>
+  vscode.Uri.joinPath(file, "..", `${id}.lab.ts`);
+
 /** A PDF's fingerprint outlasts a correction of its title. */
 export const identityOf = ({ uri, pdf }: SessionEntry, reading: Reading) => ({
   title: reading.title,

@@ -16,6 +16,7 @@ export function describePaper(
   reading: Reading,
   catalogue: Catalogue,
   labs: readonly LabDescription[],
+  drafted?: readonly string[],
 ): PaperDescription {
   const seasonOf = ({ folder }: SessionEntry): readonly SessionEntry[] =>
     allSessions(catalogue).filter((each) => each.folder === folder);
@@ -29,7 +30,7 @@ export function describePaper(
       : { chapter: chapterOf(reading) }),
     mentions: mentionsOf(reading, seasonOf(entry), labs),
     words: [...additions.flatMap(({ session }) => session.key), ...entry.session.key],
-    ...rulesStatedIn(reading, entry.session, labs),
+    ...rulesStatedIn(reading, entry.session, labs, drafted),
     lab: reading.role === "related" ? withoutParts(labsOf(reading, [entry], labs))[0]?.id : undefined,
   };
   const shipped =

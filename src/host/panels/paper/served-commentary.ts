@@ -1,14 +1,18 @@
 // Serves a page the commentary that a model has drafted on one paper, and follows its file.
 import * as vscode from "vscode";
+import { withDraftMark } from "../../../lab-kit/draft-mark";
 import { propertyIn } from "../../../reading/markdown/front-matter";
 import type { Reading } from "../../../reading/model/session";
 import type { CommentaryAddition } from "../../../reading/remarks/commentary-file";
+import type { SimulationAddition } from "../../../reading/remarks/commentary-simulation";
+import { simulationsIn } from "../../../reading/remarks/remark";
 import { remarksSourceOf } from "../../../reading/session/remarks-file";
 import type { Commentary } from "../../../wire/commentary";
 import { allSessions } from "../../library/catalogue";
-import { CommentaryFiles, identityOf } from "../../library/papers/commentary-files";
+import { CommentaryFiles, identityOf, simulationBeside } from "../../library/papers/commentary-files";
 import { findReading } from "../../library/papers/same-paper";
-import { exists } from "../../platform/files";
+import { exists, unlessAbsent } from "../../platform/files";
+import { writeWhole } from "../../platform/group-gate";
 import { lazy } from "../../platform/lazy";
 import { SharedTextFiles } from "../../platform/shared-text-file";
 import { listenTo, watchFile } from "../../platform/watch-file";
@@ -25,10 +29,12 @@ export class ServedCommentary {
   #lastDeletion: { readonly file: vscode.Uri; readonly before: string; readonly after: string } | undefined;
   #isDisposed = false;
 
+  /** `onChange` is called after each change to the file. */
   constructor(
     readonly id: string,
     page: PaperPage,
     dependencies: PaperDependencies,
+    readonly onChange: () => void,
   ) {
     this.#page = page;
     this.#dependencies = dependencies;
@@ -50,7 +56,14 @@ export class ServedCommentary {
       model: propertyIn(text, "model"),
       isFinished: propertyIn(text, "unfinished") !== "true",
       deleted: [...deletedPassages(text)],
+      noProtocol: propertyIn(text, "noProtocol") || undefined,
     };
+  }
+
+  /** Returns the ids of the simulations in the reader's own commentary, unless other remarks take its place. */
+  async simulations(): Promise<readonly string[]> {
+    const file = !remarksSourceOf(this.#page.entry().session, this.#reading) && (await this.#ownFile());
+    return file ? simulationsIn(await texts.read(file)) : [];
   }
 
   async add(model: string, addition: CommentaryAddition): Promise<void> {
@@ -62,12 +75,49 @@ export class ServedCommentary {
     this.#notify();
   }
 
+  /** The code is written first, so that the commentary never names a file that is missing. */
+  async addSimulation(addition: SimulationAddition): Promise<string> {
+    const file = await this.#ownFile();
+    if (!file) throw gone();
+    const { library } = this.#dependencies;
+    const { simulationId, withSimulation } = await lazy.typesetting();
+    const id = simulationId(this.#reading.title, addition.code);
+    const codeFile = simulationBeside(file, id);
+    const isNew = !(await exists(codeFile));
+    if (isNew) await writeWhole(codeFile, withDraftMark(addition.code));
+    try {
+      await library.refresh();
+      await texts.change(file, (text) => {
+        if (text === "") throw gone();
+        return withSimulation(text, id, addition, library.known);
+      });
+    } catch (error) {
+      if (isNew && !simulationsIn(await texts.read(file)).includes(id)) await this.#deleteFiles([codeFile]);
+      throw error;
+    }
+    this.#notify();
+    return id;
+  }
+
+  async recordNoProtocol(reason: string): Promise<void> {
+    const file = await this.#ownFile();
+    if (!file) throw gone();
+    const { withNoProtocol } = await lazy.typesetting();
+    await texts.change(file, (text) => withNoProtocol(text, reason));
+    this.#notify();
+  }
+
   async share(): Promise<void> {
     const file = await this.#ownFile();
     if (!file) throw gone();
     const { entry, tab } = this.#page;
     const handOver = () => this.#dependencies.paperDetails.keepOneTab(entry(), tab.file, { mayOpenSession: true });
-    await shareCommentary(this.#dependencies, { entry: entry(), reading: this.id }, await texts.read(file), handOver);
+    const text = await texts.read(file);
+    const simulations = await Promise.all(
+      simulationsIn(text).map(async (id) => ({ id, code: await texts.read(simulationBeside(file, id)) })),
+    );
+    const commentary = { text, simulations: simulations.filter(({ code }) => code !== "") };
+    await shareCommentary(this.#dependencies, { entry: entry(), reading: this.id }, commentary, handOver);
   }
 
   async correct(remark: string | undefined): Promise<void> {
@@ -104,10 +154,15 @@ export class ServedCommentary {
   async delete(): Promise<void> {
     const file = await this.#ownFile();
     const question = vscode.l10n.t("Delete your commentary on “{0}”?", this.#reading.title);
-    const detail = vscode.l10n.t("Your corrections go with it. Your notes and questions stay.");
+    const detail = vscode.l10n.t("Your corrections and any simulations go with it. Your notes and questions stay.");
     if (file && (await vscode.window.showWarningMessage(question, { modal: true, detail }, vscode.l10n.t("Delete"))))
-      await vscode.workspace.fs.delete(file);
+      await this.#deleteFiles([file, ...simulationsIn(await texts.read(file)).map((id) => simulationBeside(file, id))]);
     this.#notify();
+  }
+
+  async #deleteFiles(files: readonly vscode.Uri[]): Promise<void> {
+    for (const file of files) await unlessAbsent(vscode.workspace.fs.delete(file));
+    await this.#dependencies.library.refresh();
   }
 
   get #reading(): Reading {
@@ -153,6 +208,7 @@ export class ServedCommentary {
   #notify(): void {
     const link = this.#page.link();
     if (link.listening) link.notify("commentaryChanged", { reading: this.id });
+    this.onChange();
   }
 }
 

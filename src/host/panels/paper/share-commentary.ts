@@ -2,11 +2,13 @@
 import * as vscode from "vscode";
 import { uniquePaperId } from "../../../reading/papers/paper-session";
 import { refersTo } from "../../../reading/path/borrow-guides";
+import { findDoubts } from "../../../reading/publishing/gate";
 import { publicSession } from "../../../reading/publishing/privacy";
 import { guideFileName, isGuideFolder } from "../../../reading/session/guide-folder";
 import { commentaryReading } from "../../../reading/remarks/remark";
 import { allSessions, type SessionEntry } from "../../library/catalogue";
 import type { SessionLibrary } from "../../library/library";
+import { simulationBeside } from "../../library/papers/commentary-files";
 import type { PaperFiles } from "../../library/papers/paper-files";
 import { homeOf, type SessionReading } from "../../library/papers/same-paper";
 import { executeCommand } from "../../platform/commands";
@@ -19,11 +21,16 @@ interface Dependencies {
   readonly paperFiles: PaperFiles;
 }
 
+interface CommentaryFiles {
+  readonly text: string;
+  readonly simulations: readonly { readonly id: string; readonly code: string }[];
+}
+
 /** `handOver` replaces the PDF's own tab, if it has one, with the tab in which the meeting is led. */
 export async function shareCommentary(
   { library, paperFiles }: Dependencies,
   paper: SessionReading,
-  text: string,
+  { text, simulations }: CommentaryFiles,
   handOver: () => Promise<unknown>,
 ): Promise<void> {
   const { entry } = paper;
@@ -46,7 +53,8 @@ export async function shareCommentary(
   if (!root) return;
   const used = [...(await listFolder(root)), ...sessions.flatMap(({ season, session }) => [season.id, session.id])];
   const id = uniquePaperId(reading.title.replace(/:.*/s, ""), new Set(used.map((name) => name.toLowerCase())));
-  const { remarks, guide, stop } = (await lazy.typesetting()).commentaryAsGuide(text, id, reading);
+  const labs = simulations.map((each) => each.id);
+  const { remarks, guide, stop } = (await lazy.typesetting()).commentaryAsGuide(text, id, reading, labs);
   if (stop)
     throw new Error(
       vscode.l10n.t(
@@ -56,8 +64,13 @@ export async function shareCommentary(
     );
   if (remarks.text.trim() === "")
     throw new Error(vscode.l10n.t("This commentary is marked private, so it cannot be shared."));
+  for (const { id: lab, code } of simulations) {
+    const [doubt] = findDoubts(code, { isPlain: true });
+    if (doubt)
+      throw new Error(vscode.l10n.t("Nothing was shared. Line {0} of {1}.lab.ts looks private.", doubt.line + 1, lab));
+  }
   const detail = vscode.l10n.t(
-    "It is copied to sessions/{0}. Members get it only when you commit and push that folder, or send it to them. It appears in every session on this paper, in its meeting and on the website, labelled “Drafted by an assistant”. Your notes, your questions and any remark with a private mark or a comment are not shared.",
+    "It is copied to sessions/{0}, with the code of any simulations. Members get it only when you commit and push that folder, or send it to them. It appears in every session on this paper, in its meeting and on the website, labelled “Drafted by an assistant”. Your notes, your questions and any remark with a private mark or a comment are not shared.",
     id,
   );
   const question = vscode.l10n.t("Share the commentary on “{0}” with the group?", reading.title);
@@ -68,6 +81,7 @@ export async function shareCommentary(
   const guideFile = vscode.Uri.joinPath(root, id, guideFileName);
   // Without its guide.md the folder is ignored, so an interruption leaves no broken guide.
   await writeWhole(vscode.Uri.joinPath(root, id, remarks.path), remarks.text);
+  for (const { id: lab, code } of simulations) await writeWhole(simulationBeside(guideFile, lab), code);
   await writeWhole(guideFile, guide);
   await library.refresh();
   const shared = await library.session(guideFile.toString());

@@ -1,0 +1,82 @@
+// Adds a drafted simulation to a commentary's file. This is a stored format. The code is ID.lab.ts, beside the file, and
+// the file gains remarks that show it (see joined-remarks.ts) and a section that says what was checked:
+//
+//   ## About the simulation ID
+//
+//   One line, which labels each of its remarks.
+//
+//   The details, in any number of paragraphs.
+//
+// Lines are only ever inserted, so the reader's corrections stay as they are.
+import { hashText } from "../hash";
+import { endingInBlankLine, keepingLineEndings } from "../lossless";
+import { findFrontMatter } from "../markdown/front-matter";
+import type { LabRegistry } from "../model/session";
+import { linesOfRemark } from "./commentary-file";
+import { joining } from "./joined-remarks";
+import { briefHeading, simulationHeading, simulationsIn, type WrittenRemark } from "./remark";
+
+export interface PlacedRun extends WrittenRemark {
+  /** The id of the remark that precedes it in the paper. Absent if there is none. */
+  readonly follows?: string | undefined;
+  /** Set if it is on that remark's passage, and so becomes part of it. */
+  readonly joins: boolean;
+}
+
+/** In its Markdown, links call the simulation "sim". */
+export interface SimulationAddition {
+  readonly code: string;
+  readonly about: string;
+  /** In the paper's order. */
+  readonly remarks: readonly PlacedRun[];
+}
+
+const nameWordsMax = 3;
+
+/** Saved runs and wins refer to a simulation by its id, so different code never has the same one. */
+export function simulationId(paperTitle: string, code: string): string {
+  const words = paperTitle.replace(/:.*/s, "").toLowerCase().match(/[a-z\d]+/g) ?? ["paper"];
+  return [...words.slice(0, nameWordsMax), hashText(code)].join("-");
+}
+
+const withId = (markdown: string, id: string): string =>
+  markdown.replaceAll(/(?<=\]\((?:lab|rule):)sim(?=[/#) ])/g, id);
+
+const isHeading = (line: string): boolean => line.startsWith("## ");
+
+/** Returns the line at which the remarks start, which is below the brief. */
+function firstRemarksLine(text: string): number {
+  const lines = text.split("\n");
+  const bodyLine = findFrontMatter(text)?.bodyLine ?? 0;
+  const first = lines.findIndex((line, at) => at >= bodyLine && isHeading(line) && line !== `## ${briefHeading}`);
+  return first < 0 ? lines.length : first;
+}
+
+function withRun(text: string, run: PlacedRun, registry: LabRegistry): string {
+  const { follows, joins } = run;
+  const lines = text.split("\n");
+  const previous = follows === undefined ? undefined : linesOfRemark(text, follows, registry);
+  // The reader may have deleted or reworded the previous remark in the meantime.
+  let at = follows === undefined ? firstRemarksLine(text) : (previous?.end ?? lines.length);
+  const isJoined = joins && previous && follows !== undefined;
+  const heading = `## ${run.heading || "Remarks"}`;
+  const next = lines.findIndex((line, index) => index >= at && line.trim() !== "");
+  if (!isJoined && lines[next] === heading) at = next + 1;
+  const isUnder = isJoined || lines.slice(0, at).findLast(isHeading) === heading;
+  const added = `${isUnder ? "" : `${heading}\n\n`}${isJoined ? joining(run.markdown, follows) : run.markdown}\n`;
+  const rest = lines.slice(at).join("\n");
+  const head = endingInBlankLine(text.slice(0, text.length - rest.length));
+  return head + added + (/^[^\n]/.test(rest) ? "\n" : "") + rest;
+}
+
+/** Changes nothing if the file has the simulation already. */
+export function withSimulation(text: string, id: string, addition: SimulationAddition, registry: LabRegistry): string {
+  if (simulationsIn(text).includes(id)) return text;
+  const runs = addition.remarks.map((run) => ({ ...run, markdown: withId(run.markdown, id) }));
+  // Each goes directly below the remark that it follows, so the last goes in first, and one that joins goes in last.
+  const inOrder = runs.toReversed().toSorted((one, other) => Number(one.joins) - Number(other.joins));
+  return keepingLineEndings(text, (before) => {
+    const joined = inOrder.reduce((each, run) => withRun(each, run, registry), before);
+    return `${endingInBlankLine(joined)}## ${simulationHeading} ${id}\n\n${withId(addition.about, id)}\n`;
+  });
+}

@@ -1,0 +1,52 @@
+// Adds a run to a remark that was written without one. The run is a remark too, whose cue names the remark above it:
+//
+//   > [Why seal the old log?](lab:delos/late#bought "joins: to-seal-the-current-chain; keep: rejected")
+//
+// Neither text is rewritten, so each can be corrected or withheld, and the run stands alone if the other has gone.
+import { escapeHtml } from "../markdown/escape";
+import type { Remark, WalkthroughStep } from "./remark";
+
+const joinsOption = /^\s*joins:\s*([^\s;]+)\s*(?:;|$)/;
+
+/** Splits a cue's title into the id of the remark that it joins, and the scene's options. */
+export const splitJoins = (title: string): readonly [id: string | undefined, options: string] => [
+  joinsOption.exec(title)?.[1],
+  title.replace(joinsOption, ""),
+];
+
+/** Makes a remark, given as Markdown, join the one with this id. */
+export const joining = (markdown: string, id: string): string =>
+  markdown.replace(
+    /^(> \[[^\n]*\]\(lab:[^\s)]+)(?: "([^\n]*)")?\)/,
+    (_, link: string, options?: string) => `${link} "joins: ${id}${options ? `; ${options}` : ""}")`,
+  );
+
+export const takesRun = ({ scene }: Remark): boolean => scene.cue.kind !== "run" && !scene.phrases;
+
+/** A paragraph on how a run departs from the paper starts with a label, such as "Differs from the paper". */
+const isDeparture = (paragraph: string): boolean => paragraph.startsWith("<strong>");
+
+const headed = ({ scene }: Remark, html: string): string => `<strong>${escapeHtml(scene.headline)}</strong> ${html}`;
+
+/**
+ * The remark keeps its title, its passage and its answer, to which the run adds only its departures from the paper. The
+ * walkthrough has the run's answer and steps, and then the remark's own steps.
+ */
+export function withRun(remark: Remark, run: Remark): Remark {
+  // The simulation's file may have been deleted.
+  if (run.scene.cue.kind !== "run") return remark;
+  const { id, headline, cue } = remark.scene;
+  const answer = run.paragraphs.filter((each) => !isDeparture(each)).join(" ");
+  const ownSteps = remark.walkthrough.map(({ html }, at): WalkthroughStep => ({
+    html: at === 0 ? headed(remark, html) : html,
+  }));
+  return {
+    ...remark,
+    scene: { ...run.scene, id, headline, switches: [...remark.scene.switches, ...run.scene.switches] },
+    ...(cue.kind === "paper" && { figure: cue.name }),
+    paragraphs: [...remark.paragraphs, ...run.paragraphs.filter(isDeparture)],
+    walkthrough: [{ html: headed(run, answer) }, ...run.walkthrough, ...ownSteps],
+    text: `${remark.text} ${run.text}`,
+    symbols: [...remark.symbols, ...run.symbols],
+  };
+}

@@ -35,7 +35,10 @@ const nameWordsMax = 3;
 
 /** Saved runs and wins refer to a simulation by its id, so different code never has the same one. */
 export function simulationId(paperTitle: string, code: string): string {
-  const words = paperTitle.replace(/:.*/s, "").toLowerCase().match(/[a-z\d]+/g) ?? ["paper"];
+  const words = paperTitle
+    .replace(/:.*/s, "")
+    .toLowerCase()
+    .match(/[a-z\d]+/g) ?? ["paper"];
   return [...words.slice(0, nameWordsMax), hashText(code)].join("-");
 }
 

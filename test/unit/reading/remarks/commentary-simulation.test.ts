@@ -59,7 +59,11 @@ const added = (remarks: readonly PlacedRun[], text = commentary): string =>
   withSimulation(text, "ferry", { code: "", about: "Checked for two.\n\n**Left out:** crashes.", remarks }, registry);
 
 const parse = (text: string, labs = registry) =>
-  parseRemarks(withoutFrontMatter(text), { id: "paper", title: "" }, { groups: [], registry: labs, home: () => undefined });
+  parseRemarks(
+    withoutFrontMatter(text),
+    { id: "paper", title: "" },
+    { groups: [], registry: labs, home: () => undefined },
+  );
 const titles = (text: string): string[] => parse(text).remarks.map(({ scene }) => scene.headline);
 
 it("a run joins the remark on its passage, which keeps its id, its words, its evidence and its figure", () => {
@@ -93,7 +97,16 @@ it.each(["\n", "\r\n"])("other runs take their places in the paper's order, and 
     run("Last", { heading: "§3 Evaluation", follows: "one-that-has-been-deleted", joins: true }),
   ];
   const after = added(runs, before);
-  expect(titles(after)).toEqual(["First", "Why not agree?", "Second", "Why seal?", "Third", "Fourth", "How long?", "Last"]);
+  expect(titles(after)).toEqual([
+    "First",
+    "Why not agree?",
+    "Second",
+    "Why seal?",
+    "Third",
+    "Fourth",
+    "How long?",
+    "Last",
+  ]);
   expect(after.match(/^## [^\r\n]*/gm)?.join("")).toBe(
     "## In brief## Abstract## §1 Introduction## §2 Sealing## §3 Evaluation## About the simulation ferry",
   );

@@ -61,6 +61,16 @@ test.each([40, 60, 120])("a wheel that moves %i pixels gives every note and rema
   expect(turns.filter((each) => each !== "§proof")).toEqual(["§intro", "a", "b", "§intro", "§short", "c", "d", "§end"]);
 });
 
+test.each([
+  ["lie close together", [0, 1, 2, 3].map((at) => remark("intro", `r${at}`, 900 + 36 * at, 32))],
+  ["lie within a long one", [remark("intro", "r0", 900, 900), remark("intro", "r1", 1400, 32)]],
+])("a wheel skips no remarks that %s", (_, remarks) => {
+  for (const step of [40, 100, 120]) {
+    const turns = new Set(reader([section("intro", 0), ...remarks]).read(step, 2000 / step));
+    expect([...turns]).toEqual(["§intro", ...remarks.map((each) => each.remark)]);
+  }
+});
+
 test("a quick wheel stays with a short section until it has been seen", () => {
   const { scroll, burst } = reader([section("intro", 0), section("short", 1900), section("long", 2060)]);
   expect([scroll(1420), burst(NOTCHES), burst([130])]).toEqual(["§intro", "§short", "§long"]);

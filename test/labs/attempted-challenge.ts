@@ -1,5 +1,6 @@
 // Attempts a challenge with moves written as for `idsrg run --after`.
-import { findMove, parseInjection } from "../../src/cli/injection";
+import { parseInjection } from "../../src/cli/injection";
+import { findMove } from "../../src/lab-kit/direct/find-move";
 import { startChallenge } from "../../src/lab-kit/play/start";
 import { act, advance, isAtRest, settle, wake } from "../../src/lab-kit/play/turn";
 import { findLab } from "../../src/labs/index";

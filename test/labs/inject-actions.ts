@@ -1,5 +1,6 @@
 // Injects faults into a scenario that, unlike free play, keeps its settings and the rest of its plan.
-import { findMove, parseInjection } from "../../src/cli/injection";
+import { parseInjection } from "../../src/cli/injection";
+import { findMove } from "../../src/lab-kit/direct/find-move";
 import { simulate } from "../../src/kernel/step-choosers";
 import { actionTime } from "../../src/kernel/timing";
 import { actionsOf, type LabPosition } from "../../src/lab-kit/moves/moves";

@@ -1,7 +1,7 @@
 // Goals that are reached, and runs that are told, away from the route of “Show me”.
 import { expect, it } from "vitest";
 import { runToEnd } from "../../../src/base/generators";
-import { findMove } from "../../../src/cli/injection";
+import { findMove } from "../../../src/lab-kit/direct/find-move";
 import { accountOf } from "../../../src/lab-kit/play/account";
 import { findBlockingRule } from "../../../src/lab-kit/play/blocking-rule";
 import { offeredRequests } from "../../../src/lab-kit/moves/moves";

@@ -1,6 +1,6 @@
 // Runs in which the clients' history hides what the store did with their writes.
 import { describe, expect, it } from "vitest";
-import { findMove } from "../../../../src/cli/injection";
+import { findMove } from "../../../../src/lab-kit/direct/find-move";
 import { startChallenge, startTurn } from "../../../../src/lab-kit/play/start";
 import { act, outlookOf, settle, type Turn } from "../../../../src/lab-kit/play/turn";
 import { cue } from "../../../../src/lab-kit/public/kit-cues";

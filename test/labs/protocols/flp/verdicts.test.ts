@@ -1,6 +1,6 @@
 // Runs of the FLP simulation whose verdicts are easy to get wrong.
 import { expect, it } from "vitest";
-import { findMove } from "../../../../src/cli/injection";
+import { findMove } from "../../../../src/lab-kit/direct/find-move";
 import { startChallenge } from "../../../../src/lab-kit/play/start";
 import { act, outlookOf } from "../../../../src/lab-kit/play/turn";
 import { findLab } from "../../../../src/labs/index";

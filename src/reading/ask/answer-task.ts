@@ -1,17 +1,32 @@
 // The task of answering one of a note's questions.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace, joinList } from "../../base/text";
 import { inertLine, isAnswered, type SavedAnswer, turnsIn, withAnswer, withFollowUp } from "../model/asked-question";
 import { floatsCitedIn } from "../papers/reference";
+import {
+  directedRun,
+  type Direction,
+  followUpHeading,
+  givesUp,
+  isAllowed,
+  isOrder,
+  offerText,
+  onScreenText,
+  orderIn,
+  roundMessages,
+  type SimulationParts,
+  withoutGivingUp,
+} from "./directing";
 import { cutOff, emptyReply, retryable } from "./failures";
 import { withOfferedPicture } from "./pictures";
 import { readReply } from "./reply";
 import { replySource } from "./reply-source";
 import { answerRequest, type RequestParts } from "./request";
 import { replyMarkdown } from "./saved-reply";
-import { type Exchange, followingUp, type Limits, pastedModel, type Received, type Task } from "./task";
+import { stepsCitedIn } from "./step-citations";
+import { type Exchange, lengthOfRequest, type Limits, type Message, pastedModel, type Received, type Task } from "./task";
 import { findTurn, type TurnMark } from "./turn-mark";
 
-export interface AnswerProgress {
+export interface AnswerProgress extends Direction {
   readonly turn: TurnMark;
   /** The whole sentences of a reply that was cut off, which the next one continues. */
   readonly start?: string | undefined;
@@ -25,7 +40,8 @@ export interface AnswerChange {
 
 interface Question {
   readonly consentKey: string;
-  readonly parts: RequestParts;
+  readonly parts: Omit<RequestParts, "simulations">;
+  readonly simulations?: SimulationParts | undefined;
   /** Looks a quotation up in the paper. Absent without the PDF. */
   readonly cite: Parameters<typeof replyMarkdown>[1];
 }
@@ -62,63 +78,93 @@ export function answerTask(question: Question, progress: AnswerProgress): Task<A
   const named = floatsCitedIn(question.parts.question).filter(({ name }) => !name.startsWith("Table"));
   const neededCrops = crops.filter((crop) => crop.kind === "note" || named.some(({ name }) => name === crop.name));
   const guides = related.length > 0 || remark ? ", with the closest parts of our guides and remarks" : "";
+  const { onScreen, offers = [] } = question.simulations ?? {};
+  const sent = [
+    passage ? "your question and its passage" : "your question",
+    ...(onScreen ? ["the run on screen"] : []),
+    ...(offers.length > 0 ? ["a description of the simulations that an answer may use"] : []),
+  ];
   return {
     kind: "task",
     consentKey: question.consentKey,
     contents: {
       title,
       hasPaper: paper !== undefined,
-      extras: `${passage ? ", your question and its passage" : " and your question"}${guides}`,
+      extras: `${passage || sent.length > 1 ? ", " : " and "}${joinList(sent)}${guides}`,
       neededCrops,
+      followUp: followUpHeading(progress),
     },
     progress,
     exchange: (limits) => exchangeFor(question, progress, limits),
   };
 }
 
-function exchangeFor(
-  { parts, cite }: Question,
-  progress: AnswerProgress,
-  limits: Limits,
-): Exchange<AnswerProgress, AnswerChange> | undefined {
-  const { turn, start } = progress;
-  const room = limits.room - (start ? start.length + continuation.length : 0);
-  const request = answerRequest(parts, { ...limits, room });
+type AnswerExchange = Exchange<AnswerProgress, AnswerChange>;
+
+/** A small model's room goes to the paper first, so it is offered simulations only if they take at most this share. */
+const offerShareMax = 0.4;
+
+function exchangeFor(question: Question, progress: AnswerProgress, limits: Limits): AnswerExchange | undefined {
+  const { start } = progress;
+  const { offers = [], onScreen, description } = question.simulations ?? {};
+  const hasRoom = offerText({ offers, description }).join("").length <= offerShareMax * limits.room;
+  const simulations = hasRoom ? { offers, description, onScreen } : { offers: [], onScreen };
+  const later: readonly Message[] = [
+    ...roundMessages(progress),
+    ...(start ? ([{ role: "assistant", text: start }, { role: "user", text: continuation }] as const) : []),
+  ];
+  const request = answerRequest(
+    { ...question.parts, simulations: { offer: offerText(simulations), onScreen: onScreenText(simulations) } },
+    { ...limits, room: limits.room - lengthOfRequest({ messages: later }) },
+  );
   if (!request) return undefined;
-  const { basis } = request;
-  const read = ({
-    text: added,
-    model,
-    ending,
-  }: Received): ReturnType<Exchange<AnswerProgress, AnswerChange>["read"]> => {
-    if (ending === "open") return { progress, changes: [], next: "done" };
-    const text = continued(progress, added);
-    const isPasted = model === pastedModel;
-    const isWhole = ending === "whole" && (isPasted || !breaksOff(replySource(text, true)));
-    const reply = withOfferedPicture(readReply(text, isWhole), parts.menu);
-    if (reply.blocks.length === 0 && !reply.isPaperSilent)
-      return {
-        progress,
-        changes: [],
-        next: isPasted ? retryable("There is no answer in that text.") : emptyReply(model),
-      };
-    const answer: SavedAnswer = {
-      model: inertLine(model),
-      // The basis names pages, whose labels come from the PDF.
-      basis: basis && inertLine(basis),
-      isUnfinished: isWhole ? undefined : true,
-      text: replyMarkdown(reply, cite),
-    };
-    return {
-      progress: { turn, start: isWhole || ending === "broken" ? undefined : wholeSentences(text) },
-      changes: [{ turn, question: parts.question, answer }],
-      next: isWhole ? "done" : cutOff(model),
-    };
+  const { text, basis } = request;
+  const crops = limits.takesPictures ? question.parts.crops : [];
+  return {
+    request: { messages: [{ role: "user", text }, ...later], crops, scope: basis, replyLengthMax },
+    read: (received) => read({ ...question, simulations }, progress, basis, received),
   };
-  const messages = start
-    ? followingUp(request.text, start, continuation)
-    : [{ role: "user", text: request.text } as const];
-  return { request: { messages, crops: limits.takesPictures ? parts.crops : [], scope: basis, replyLengthMax }, read };
+}
+
+function read(
+  { parts, cite, simulations }: Question,
+  progress: AnswerProgress,
+  basis: string | undefined,
+  { text: added, model, ending }: Received,
+): ReturnType<AnswerExchange["read"]> {
+  const unchanged = { progress, changes: [] };
+  if (ending === "open") return { ...unchanged, next: "done" };
+  const { offers = [], onScreen } = simulations ?? {};
+  const whole = continued(progress, added);
+  const source = replySource(whole, true);
+  const order = orderIn(source, offers);
+  if (order ?? (offers.length > 0 && isOrder(source))) {
+    if (!order || ending !== "whole") return { ...unchanged, next: retryable(`${model} did not finish its run.`) };
+    if (!isAllowed(progress, order)) return { ...unchanged, next: retryable(`${model} gave no answer in words.`) };
+    return { progress: { ...progress, start: undefined, order }, changes: [], next: "more" };
+  }
+  const text = withoutGivingUp(whole);
+  const isPasted = model === pastedModel;
+  const isWhole = ending === "whole" && (isPasted || givesUp(source) || !breaksOff(source));
+  const reply = withOfferedPicture(readReply(text, isWhole), parts.menu);
+  if (reply.blocks.length === 0 && !reply.isPaperSilent)
+    return { ...unchanged, next: isPasted ? retryable("There is no answer in that text.") : emptyReply(model) };
+  const directed = givesUp(source) ? undefined : directedRun(progress);
+  const run = directed ?? (onScreen && { stepCount: onScreen.stepCount });
+  // The run takes the picture's place.
+  const showsRun = directed ?? (run && stepsCitedIn(reply).length > 0);
+  const answer: SavedAnswer = {
+    model: inertLine(model),
+    // The basis names pages, whose labels come from the PDF.
+    basis: basis && inertLine(basis),
+    isUnfinished: isWhole ? undefined : true,
+    text: replyMarkdown(showsRun ? { ...reply, picture: undefined } : reply, cite, run),
+  };
+  return {
+    progress: { ...progress, start: isWhole || ending === "broken" ? undefined : wholeSentences(text) },
+    changes: [{ turn: progress.turn, question: parts.question, answer }],
+    next: isWhole ? "done" : cutOff(model),
+  };
 }
 
 /** Returns a note's text with a new answer. An unfinished answer replaces neither a finished nor a longer one. */

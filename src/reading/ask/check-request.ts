@@ -28,15 +28,15 @@ const partsNamed = (tags: string): RegExp => new RegExp(String.raw`^<(${tags})>\
 const sentenceLengthMin = 40;
 
 /**
- * Returns whether a request may be sent. The paper and the guides may print anything, so the gate reads only the rest.
- * `session` is undefined if it is a guide, or has no prose.
+ * Returns whether a request may be sent. The paper, the guides and the simulations may print anything, so the gate
+ * reads only the rest. `session` is undefined if it is a guide, or has no prose.
  */
 export function mayBeSent(request: string, session: Session | undefined): boolean {
-  if (!passesGate(request.replace(partsNamed("paper|menu|related|passage"), ""))) return false;
+  if (!passesGate(request.replace(partsNamed("paper|menu|related|passage|simulations?|simulator|run"), ""))) return false;
   if (!session) return true;
   const sent = lettersAndDigits(request);
-  // The session may itself quote the paper, a guide or its remarks.
-  const paper = request.match(partsNamed("paper|title"))?.join("") ?? "";
+  // The session may itself quote the paper, a guide, its remarks or a simulation.
+  const paper = request.match(partsNamed("paper|title|simulations?|simulator|run"))?.join("") ?? "";
   const allowed = lettersAndDigits(paper) + searchedLettersOf(guidesOf(session) + JSON.stringify(session.readings));
   return shownWords(ownProseOf(session))
     .split(/\n|(?<=[.?!])\s/)

@@ -2,6 +2,7 @@
 import { findQuotations } from "../papers/quotations";
 import { isQuotable } from "./find-quotation";
 import { type Inline, plain } from "./reply-inlines";
+import { citedSteps, stepsText } from "./step-citations";
 
 /** Words that cannot end a clause, so that the quotation after them must complete it. */
 const openEnding = new RegExp(
@@ -47,6 +48,13 @@ function withBracedWords(inlines: readonly Inline[]): readonly Inline[] {
     }
     const words = inline.text.replaceAll(/^["“]|["”]$/g, "");
     if (words === "") return [];
+    const steps = citedSteps(words).map((each): Inline => ({ kind: "evidence", text: stepsText(each) }));
+    if (steps.length > 0) {
+      const isPart = (at === 0 || /[^ ,;]/.test(before)) && roleOf(words, before, inlines[at + 1]?.text ?? "") === "part";
+      before = "";
+      role = undefined;
+      return isPart ? [plain(words), ...steps] : steps;
+    }
     const evidence = isQuotable(words) ? [inline] : [];
     // Quotations in a row have one role.
     if (!role || evidence.length === 0 || /[^ ,;]/.test(before))

@@ -25,6 +25,7 @@ const inlineRules: Readonly<Record<Dialect, readonly InlineRule[]>> = {
     // A page may be "8:12".
     [/\(p\. (?:[^:(*`$]|:\S){1,40}(?<!\\): “((?:\\.|[^\\])*?)”\)/y, "evidence"],
     [/\(_not found in the paper_\)/y, "evidence"],
+    [/\(_run, (steps? [\d–]+)_\)/y, "evidence"],
   ],
 };
 

@@ -57,6 +57,8 @@ export interface Contents {
   readonly extras: string;
   /** The pictures without which the reply would be a guess. */
   readonly neededCrops: readonly Crop[];
+  /** Why a reader must go back to their chat, if the request follows up its reply. */
+  readonly followUp?: string | undefined;
 }
 
 /** `Progress` is what the replies so far have established, and `Change` is something to save. */

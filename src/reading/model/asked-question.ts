@@ -8,6 +8,8 @@
 //   > The timestamp must have passed (p. 7: “the paper's own words”).
 //
 //   **Follow-up:** For how long?
+//
+// A `lab` fence below a question is the run that it is about, and one in an answer is the run that the model directed.
 
 export { inertLine, literalText } from "./inert-text";
 
@@ -24,6 +26,8 @@ export interface SavedAnswer {
 
 export interface QuestionTurn {
   readonly question: string;
+  /** The `lab` fence of the run that was on screen. */
+  readonly run?: string;
   readonly answer?: SavedAnswer | undefined;
 }
 
@@ -33,7 +37,18 @@ export const blankQuestion = "Explain this";
 const unfinishedLabel = ", unfinished";
 
 const partPattern =
-  /(?<=^|\n)(?:> \*\*Answer by ([^\n]+?) \(a language model\)(?:, ([^\n*]+))?\*\*(?=\n|$)((?:\n>[^\n]*)*)|\*\*Follow-up:\*\* ([^\n]+))/g;
+  /(?<=^|\n)(?:> \*\*Answer by ([^\n]+?) \(a language model\)(?:, ([^\n*]+))?\*\*(?=\n|$)((?:\n>[^\n]*)*)|\*\*Follow-up:\*\* ([^\n]+(?:\n\n```lab\n(?:[^`\n][^\n]*\n)+```(?=\n|$))?))/g;
+
+/** Takes the first `lab` fence out of a text. */
+export function splitRun(text: string): { readonly text: string; readonly run?: string } {
+  const [run] = /(?<=^|\n)```lab\n(?:[^`\n][^\n]*\n)+```(?=\n|$)/.exec(text) ?? [];
+  return run === undefined ? { text } : { text: text.replace(run, "").trim(), run };
+}
+
+function turnOf(written: string): QuestionTurn {
+  const { text, ...rest } = splitRun(written.trim());
+  return { question: text, ...rest };
+}
 
 /** Returns the answers and the follow-ups. Text above the first answer is the question, whatever it looks like. */
 export function answerParts(body: string): readonly RegExpExecArray[] {
@@ -53,15 +68,15 @@ export function withoutAnswers(body: string): string {
 /** Returns the question and its follow-ups, in order. Anything else that the reader has added below is not included. */
 export function turnsIn(body: string): readonly [QuestionTurn, ...QuestionTurn[]] {
   const parts = answerParts(body);
-  const turns: [QuestionTurn, ...QuestionTurn[]] = [{ question: body.slice(0, parts[0]?.index).trim() }];
+  const turns: [QuestionTurn, ...QuestionTurn[]] = [turnOf(body.slice(0, parts[0]?.index))];
   for (const { 1: model = "", 2: details, 3: quoted = "", 4: followUp } of parts) {
-    const { question, answer } = turns.at(-1) ?? turns[0];
+    const { answer, ...asked } = turns.at(-1) ?? turns[0];
     if (followUp === undefined && !answer) turns.pop();
     const text = quoted.replaceAll(/\n> ?/g, "\n").trim();
     turns.push(
       followUp === undefined
-        ? { question, answer: { model, ...readDetails(details), text } }
-        : { question: followUp.trim() },
+        ? { ...asked, answer: { model, ...readDetails(details), text } }
+        : turnOf(followUp),
     );
   }
   return turns;
@@ -95,6 +110,6 @@ export function withAnswer(body: string, saved: SavedAnswer, index = turnsIn(bod
   return `${body.slice(0, end).trimEnd()}\n\n${answer}${body.slice(end)}`;
 }
 
-/** `question` is one line. */
-export const withFollowUp = (body: string, question: string): string =>
-  `${body.trimEnd()}\n\n**Follow-up:** ${question}`;
+/** `question` is one line, and `run` a `lab` fence. */
+export const withFollowUp = (body: string, question: string, run?: string): string =>
+  `${body.trimEnd()}\n\n**Follow-up:** ${question}${run === undefined ? "" : `\n\n${run}`}`;

@@ -64,6 +64,13 @@ it("partitions the network and heals it, as the panel's menus do", () => {
   expect(run("raft", [`3:cut ${links}`, `9:heal ${links}`], options)).toContain("The link between S2 and S5 is cut.");
 });
 
+it("takes the short forms that a model's script has", () => {
+  const steps = (...after: readonly string[]): unknown => JSON.parse(run("raft", after, { json: true, steps: "20" })).run;
+  expect(steps("0:timeout S2 election", "1:drop S2 > S3", "2:split S1 | S2 S3", "9:heal")).toEqual(
+    steps("0:timeout S2 election timeout", "1:drop S2 S3 RequestVote", "2:isolate S1", "9:reconnect S1"),
+  );
+});
+
 it.each(["Silence S1", "Let S1 leave"])("refuses “%s”, and lists the stable name", (wording) => {
   expect(() => run("raft", [`34:${wording}`])).toThrow(/is not possible\.\nPossible: [^]*crash S1\n/);
 });

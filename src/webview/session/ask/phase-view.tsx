@@ -194,7 +194,7 @@ function CopyAndPaste<P, C>({ conversation, phase }: PhaseProps<P, C, "copy">): 
       )}
       <h3>
         {isFollowUp
-          ? "That reply could not be used"
+          ? (task.contents.followUp ?? "That reply could not be used")
           : `${isSignedOut ? "Or ask" : "Ask"} in any chat, and bring the reply back`}
       </h3>
       {isFollowUp ? (

@@ -1,0 +1,75 @@
+// Chooses the simulations in which an answer may direct a run: the paper's, and those of the protocols that it builds on.
+import { uniqueBy } from "../../base/maps";
+import { foldedWords } from "../../base/text";
+import type { FoundIdea } from "../ideas/find-ideas";
+
+export interface SimulationOffer {
+  readonly lab: string;
+  /** What it shows, in a few words. */
+  readonly topics: string;
+  /** Set if it simulates a protocol that the paper uses, and not the paper's design. */
+  readonly isPlain: boolean;
+  /** Whether the first request describes it. Any other is described when the model asks for it. */
+  readonly isDescribed: boolean;
+}
+
+/** A scene or a rule of a simulation. */
+export interface SimulationUse {
+  readonly lab: string;
+  readonly title: string;
+}
+
+export interface OfferSources {
+  /** The rules that the paper states. */
+  readonly rules: readonly SimulationUse[];
+  /** The scenes of its guide and its remarks. */
+  readonly scenes: readonly SimulationUse[];
+  /** The ideas that its text uses, most important first. */
+  readonly ideas: readonly Pick<FoundIdea, "idea" | "isCentral">[];
+  /** A chart has no runs. */
+  readonly kindOf: (lab: string) => "built-in" | "user's" | "chart";
+}
+
+const offersMax = 6;
+
+/** `onScreen` is the simulation of the run that the question is about. */
+export function offerSimulations(sources: OfferSources, question: string, onScreen?: string): readonly SimulationOffer[] {
+  const { kindOf } = sources;
+  const hasRuns = ({ lab }: { readonly lab: string }): boolean => kindOf(lab) !== "chart";
+  const rules = sources.rules.filter(hasRuns);
+  const scenes = sources.scenes.filter(hasRuns);
+  const ideas = sources.ideas
+    .flatMap(({ idea, isCentral }) => (idea.clip ? { lab: idea.clip.target.lab, title: idea.title, isCentral } : []))
+    .filter(hasRuns);
+  const uses = [...rules, ...scenes];
+  const countOf = (lab: string): number => uses.filter((use) => use.lab === lab).length;
+  const used = [...new Set(uses.map(({ lab }) => lab))].toSorted((one, other) => countOf(other) - countOf(one));
+  const own = used.filter((lab, rank) => rank === 0 || kindOf(lab) === "user's" || rules.some((rule) => rule.lab === lab));
+  const asked = ` ${foldedWords(question).join(" ")} `;
+  const named = ideas.filter(({ title }) => asked.includes(` ${foldedWords(title).join(" ")} `));
+  const ranked = [
+    ...(onScreen === undefined ? [] : [onScreen]),
+    ...own,
+    ...named.map(({ lab }) => lab),
+    ...used,
+    ...ideas.map(({ lab }) => lab),
+  ];
+  return [...new Set(ranked)].slice(0, offersMax).map((lab, rank) => {
+    const ownIdeas = ideas.filter((idea) => idea.lab === lab);
+    const topics = uniqueBy([...ownIdeas, ...uses.filter((use) => use.lab === lab)], ({ title }) => title).slice(0, 3);
+    const isLikely = [...named, ...ideas.filter(({ isCentral }) => isCentral)].some((idea) => idea.lab === lab);
+    return {
+      lab,
+      topics: topics.map(({ title }) => title).join("; "),
+      // A simulation that the reader has opened by itself is not being offered in place of any other.
+      isPlain: !own.includes(lab) && topics.length > 0,
+      isDescribed: rank === 0 && (lab === onScreen || used.includes(lab) || isLikely),
+    };
+  });
+}
+
+/** Returns the caption of a run that a model has directed. Some titles, such as "A shared register", name no protocol. */
+export function directedCaption(title: string, isPlain: boolean): string {
+  if (!isPlain) return `The model’s moves, in the simulation “${title}”`;
+  return `The model’s moves, in ${/^(?!An? )\S+(?: \S+)?$/.test(title) ? `plain ${title}` : `the general simulation “${title}”`}`;
+}

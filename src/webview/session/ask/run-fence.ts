@@ -1,0 +1,60 @@
+// The run of a question or an answer, as the `lab` fence that any note may hold.
+import { parseJson } from "../../../base/json";
+import type { Lab } from "../../../lab-kit/lab";
+import { replayRun } from "../../../lab-kit/runs/replay";
+import type { SavedRun } from "../../../lab-kit/runs/run";
+import { shortRun } from "../../../lab-kit/runs/write-run";
+import { readEmbed } from "../../../reading/markdown/lab-embed";
+import { type QuestionTurn, splitRun } from "../../../reading/model/asked-question";
+import { Problems } from "../../../reading/model/problem";
+import type { Casts } from "../../../reading/model/scene";
+import type { LabTarget } from "../../../wire/run";
+import { parseRun, runOfReference, writeRunFence } from "../../../wire/run-text";
+
+/**
+ * An answer uses the names that the guide gave to the nodes, so they are stored too. A fence has no field for them, and
+ * to every other reader of fences they are a comment.
+ */
+const castLabel = "# cast: ";
+
+export function writeFence(run: SavedRun, caption: string, casts: Casts): string {
+  const used = Object.entries(casts).filter(([key]) => [run.lab, "colours", "pictures"].includes(key));
+  const comment = used.length > 0 ? `${castLabel}${JSON.stringify(Object.fromEntries(used))}\n` : "";
+  return `${writeRunFence(run, caption).slice(0, -"```\n".length)}${comment}\`\`\``;
+}
+
+/** Returns the fence for a question about a run, which then ends at the step on screen. */
+export function askedFence(lab: Lab, target: LabTarget): string {
+  const { scenario, setup, recording } = replayRun(lab, target);
+  const step = Math.min(target.step ?? recording.length, recording.length);
+  const { from = step, moves = [] } = target.turn ?? {};
+  const turn = from < step ? { from, moves: moves.filter(([, after]) => after <= step) } : undefined;
+  const run = shortRun({ lab, scenario, setup, recording: recording.fork(step), step, turn });
+  return writeFence(run, stepCaption(lab, step), target.casts ?? {});
+}
+
+export const stepCaption = ({ title }: Lab, step: number): string => `${title}, at step ${step}`;
+
+export interface CaptionedRun {
+  readonly target: LabTarget;
+  readonly caption: string | undefined;
+}
+
+/** Returns undefined if the fence has been edited into something that is not a run. */
+export function readFence(fence: string): CaptionedRun | undefined {
+  const lines = fence.split("\n").slice(1, -1);
+  const embed = readEmbed(lines.join("\n"), 0, new Problems());
+  const plain = embed && runOfReference(embed.reference);
+  if (plain?.kind !== "run") return undefined;
+  const casts = parseJson(lines.find((line) => line.startsWith(castLabel))?.slice(castLabel.length) ?? "");
+  const cast = parseRun({ ...plain.run, casts });
+  return { target: cast.kind === "run" ? cast.run : plain.run, caption: embed?.caption };
+}
+
+/** Returns the fence of the run that a question is about: the one that it was asked with, or else the latest before it. */
+export const subjectFence = (turns: readonly QuestionTurn[], index: number): string | undefined =>
+  turns[index]?.run ??
+  turns
+    .slice(0, index)
+    .flatMap(({ run, answer }) => [run, answer && splitRun(answer.text).run])
+    .findLast((fence) => fence !== undefined);

@@ -46,7 +46,12 @@ function savedRunOf(turn: Turn): SavedRun {
   return shortRun({ ...turn, recording: turn.run, step: turn.cursor, turn: played });
 }
 
-function play(lab: Lab, script: string, onScreen: SavedRun | undefined, tick: () => void): Omit<DirectorResult, "title"> {
+function play(
+  lab: Lab,
+  script: string,
+  onScreen: SavedRun | undefined,
+  tick: () => void,
+): Omit<DirectorResult, "title"> {
   let performance: Performance | undefined;
   let current: Line | undefined;
   try {

@@ -81,7 +81,10 @@ function readShortMove(at: LabPosition, text: string): Move | undefined {
     }
     case "split": {
       const sides = rest.split("|").map((side) => readNodes(at, side));
-      return { kind: "cut", links: links.filter(([a, b]) => sides.some((side) => side.includes(a) !== side.includes(b))) };
+      return {
+        kind: "cut",
+        links: links.filter(([a, b]) => sides.some((side) => side.includes(a) !== side.includes(b))),
+      };
     }
     case "cut":
     case "heal": {
@@ -108,7 +111,9 @@ function readShortMove(at: LabPosition, text: string): Move | undefined {
     case "drift": {
       const [node, amount] = readNodeAnd(at, rest);
       if (!at.run.model.readsClocks) return undefined;
-      return verb === "skew" ? { kind: "clock", node, by: readAmount(amount) } : { kind: verb, node, rate: readAmount(amount) };
+      return verb === "skew"
+        ? { kind: "clock", node, by: readAmount(amount) }
+        : { kind: verb, node, rate: readAmount(amount) };
     }
     case "deliver":
     case "drop":

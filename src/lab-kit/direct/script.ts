@@ -89,7 +89,8 @@ export function playedScenario(lab: Lab, scenario: Scenario): TurnStart {
 
 /** Returns the position that a `from` line names. */
 function originOf(lab: Lab, text: string, onScreen: TurnStart | undefined): TurnStart {
-  const [, id, step] = /^(?:scenario )?(?!step )(\S+)? ?(?:step (\d+))?$/.exec(text.replace(/^step/, "screen step")) ?? [];
+  const [, id, step] =
+    /^(?:scenario )?(?!step )(\S+)? ?(?:step (\d+))?$/.exec(text.replace(/^step/, "screen step")) ?? [];
   const scenario = lab.scenarios.find((one) => one.id === id);
   const origin = id === "screen" ? onScreen : scenario && playedScenario(lab, scenario);
   if (!origin) throw new MoveError(`“from ${text}” names no listed scenario, nor a run that is on screen.`);
@@ -109,15 +110,19 @@ function withSetup(origin: TurnStart, setup: RunSetup): TurnStart {
       if (!(error instanceof RunError)) throw error;
     }
     if (!deepEqual(effectOf(run, index), effectOf(origin.run, index)))
-      throw new MoveError(`With those settings and rules, step ${index + 1} goes differently. Start after step ${index}.`);
+      throw new MoveError(
+        `With those settings and rules, step ${index + 1} goes differently. Start after step ${index}.`,
+      );
   }
   return { ...origin, setup, run };
 }
 
 /** Returns the turn with which a script's moves begin. */
 export function scriptStart(lab: Lab, lines: readonly Line[], onScreen: TurnStart | undefined): Turn {
-  const textsAfter = (verb: string): readonly string[] => lines.flatMap((line) => (line.verb === verb ? line.rest : []));
-  const idsAfter = (verb: string): readonly string[] => textsAfter(verb).flatMap((text) => text.match(/[^\s,]+/g) ?? []);
+  const textsAfter = (verb: string): readonly string[] =>
+    lines.flatMap((line) => (line.verb === verb ? line.rest : []));
+  const idsAfter = (verb: string): readonly string[] =>
+    textsAfter(verb).flatMap((text) => text.match(/[^\s,]+/g) ?? []);
   const parameters = Object.fromEntries(textsAfter("set").flatMap(readSettings));
   const [from] = textsAfter("from");
   const origin = from === undefined ? undefined : originOf(lab, from, onScreen);

@@ -23,7 +23,15 @@ import { replySource } from "./reply-source";
 import { answerRequest, type RequestParts } from "./request";
 import { replyMarkdown } from "./saved-reply";
 import { stepsCitedIn } from "./step-citations";
-import { type Exchange, lengthOfRequest, type Limits, type Message, pastedModel, type Received, type Task } from "./task";
+import {
+  type Exchange,
+  lengthOfRequest,
+  type Limits,
+  type Message,
+  pastedModel,
+  type Received,
+  type Task,
+} from "./task";
 import { findTurn, type TurnMark } from "./turn-mark";
 
 export interface AnswerProgress extends Direction {
@@ -111,7 +119,12 @@ function exchangeFor(question: Question, progress: AnswerProgress, limits: Limit
   const simulations = hasRoom ? { offers, description, onScreen } : { offers: [], onScreen };
   const later: readonly Message[] = [
     ...roundMessages(progress),
-    ...(start ? ([{ role: "assistant", text: start }, { role: "user", text: continuation }] as const) : []),
+    ...(start
+      ? ([
+          { role: "assistant", text: start },
+          { role: "user", text: continuation },
+        ] as const)
+      : []),
   ];
   const request = answerRequest(
     { ...question.parts, simulations: { offer: offerText(simulations), onScreen: onScreenText(simulations) } },

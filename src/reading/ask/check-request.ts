@@ -32,7 +32,8 @@ const sentenceLengthMin = 40;
  * reads only the rest. `session` is undefined if it is a guide, or has no prose.
  */
 export function mayBeSent(request: string, session: Session | undefined): boolean {
-  if (!passesGate(request.replace(partsNamed("paper|menu|related|passage|simulations?|simulator|run"), ""))) return false;
+  if (!passesGate(request.replace(partsNamed("paper|menu|related|passage|simulations?|simulator|run"), "")))
+    return false;
   if (!session) return true;
   const sent = lettersAndDigits(request);
   // The session may itself quote the paper, a guide, its remarks or a simulation.

@@ -136,10 +136,17 @@ export function onScreenText({ onScreen, description }: SimulationParts): readon
   ];
 }
 
-const withRound = ({ rounds = [] }: Direction, round: Round): Direction => ({ rounds: [...rounds, round], order: undefined });
+const withRound = ({ rounds = [] }: Direction, round: Round): Direction => ({
+  rounds: [...rounds, round],
+  order: undefined,
+});
 
 /** Without a `description`, the simulation could not be loaded. */
-export function withDescription(direction: Direction, offer: SimulationOffer, description: Description | undefined): Direction {
+export function withDescription(
+  direction: Direction,
+  offer: SimulationOffer,
+  description: Description | undefined,
+): Direction {
   const response = description
     ? [howToDirect, description.rules, ...describing(offer, description)].join("\n\n")
     : "That simulation is not available. Answer in words, in the form given at first.";
@@ -182,5 +189,7 @@ export function followUpHeading({ rounds = [] }: Direction): string | undefined 
   const outcome = rounds.at(-1)?.outcome;
   if (outcome === undefined) return undefined;
   if (outcome === "described") return "The chat wants to use a simulation";
-  return outcome === "failed" ? "The chat’s run could not be played" : "The run has played, and the chat must now see it";
+  return outcome === "failed"
+    ? "The chat’s run could not be played"
+    : "The run has played, and the chat must now see it";
 }

@@ -38,6 +38,9 @@ function roleOf(words: string, before: string, after: string): Role {
   return isEcho && isQuotable(words) && !continuation.test(after) ? "citation" : "aside";
 }
 
+/** What precedes a cited step that is part of its sentence. */
+const beforeStepName = /(?:\(|\b(?:at|in|after|before|until|by|from|since|see) )$/i;
+
 function withBracedWords(inlines: readonly Inline[]): readonly Inline[] {
   let before = "";
   let role: Role | undefined;
@@ -50,7 +53,7 @@ function withBracedWords(inlines: readonly Inline[]): readonly Inline[] {
     if (words === "") return [];
     const steps = citedSteps(words).map((each): Inline => ({ kind: "evidence", text: stepsText(each) }));
     if (steps.length > 0) {
-      const isPart = (at === 0 || /[^ ,;]/.test(before)) && roleOf(words, before, inlines[at + 1]?.text ?? "") === "part";
+      const isPart = at === 0 || beforeStepName.test(before);
       before = "";
       role = undefined;
       return isPart ? [plain(words), ...steps] : steps;

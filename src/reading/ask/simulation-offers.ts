@@ -33,7 +33,11 @@ export interface OfferSources {
 const offersMax = 6;
 
 /** `onScreen` is the simulation of the run that the question is about. */
-export function offerSimulations(sources: OfferSources, question: string, onScreen?: string): readonly SimulationOffer[] {
+export function offerSimulations(
+  sources: OfferSources,
+  question: string,
+  onScreen?: string,
+): readonly SimulationOffer[] {
   const { kindOf } = sources;
   const hasRuns = ({ lab }: { readonly lab: string }): boolean => kindOf(lab) !== "chart";
   const rules = sources.rules.filter(hasRuns);
@@ -44,7 +48,9 @@ export function offerSimulations(sources: OfferSources, question: string, onScre
   const uses = [...rules, ...scenes];
   const countOf = (lab: string): number => uses.filter((use) => use.lab === lab).length;
   const used = [...new Set(uses.map(({ lab }) => lab))].toSorted((one, other) => countOf(other) - countOf(one));
-  const own = used.filter((lab, rank) => rank === 0 || kindOf(lab) === "user's" || rules.some((rule) => rule.lab === lab));
+  const own = used.filter(
+    (lab, rank) => rank === 0 || kindOf(lab) === "user's" || rules.some((rule) => rule.lab === lab),
+  );
   const asked = ` ${foldedWords(question).join(" ")} `;
   const named = ideas.filter(({ title }) => asked.includes(` ${foldedWords(title).join(" ")} `));
   const ranked = [

@@ -11,7 +11,10 @@ export const stepsText = ({ first, last }: CitedSteps): string =>
   first === last ? `step ${first}` : `steps ${first}–${last}`;
 
 const range = /(\d{1,6})(?: ?(?:[–—-]|to) ?(\d{1,6}))?/g;
-const citation = new RegExp(String.raw`^steps? ?${range.source}(?:(?:[,;]|,? and) ?(?:steps? )?${range.source})*\.?$`, "i");
+const citation = new RegExp(
+  String.raw`^steps? ?${range.source}(?:(?:[,;]|,? and) ?(?:steps? )?${range.source})*\.?$`,
+  "i",
+);
 
 /** Returns the steps that evidence cites. There are none if it quotes the paper. */
 export function citedSteps(evidence: string): readonly CitedSteps[] {
@@ -22,5 +25,9 @@ export function citedSteps(evidence: string): readonly CitedSteps[] {
   }));
 }
 
-export const stepsCitedIn = (reply: { readonly blocks: readonly { readonly inlines: readonly Inline[] }[] }): readonly CitedSteps[] =>
-  reply.blocks.flatMap(({ inlines }) => inlines.flatMap(({ kind, text }) => (kind === "evidence" ? citedSteps(text) : [])));
+export const stepsCitedIn = (reply: {
+  readonly blocks: readonly { readonly inlines: readonly Inline[] }[];
+}): readonly CitedSteps[] =>
+  reply.blocks.flatMap(({ inlines }) =>
+    inlines.flatMap(({ kind, text }) => (kind === "evidence" ? citedSteps(text) : [])),
+  );

@@ -74,9 +74,7 @@ export function turnsIn(body: string): readonly [QuestionTurn, ...QuestionTurn[]
     if (followUp === undefined && !answer) turns.pop();
     const text = quoted.replaceAll(/\n> ?/g, "\n").trim();
     turns.push(
-      followUp === undefined
-        ? { ...asked, answer: { model, ...readDetails(details), text } }
-        : turnOf(followUp),
+      followUp === undefined ? { ...asked, answer: { model, ...readDetails(details), text } } : turnOf(followUp),
     );
   }
   return turns;

@@ -65,7 +65,8 @@ it("partitions the network and heals it, as the panel's menus do", () => {
 });
 
 it("takes the short forms that a model's script has", () => {
-  const steps = (...after: readonly string[]): unknown => JSON.parse(run("raft", after, { json: true, steps: "20" })).run;
+  const steps = (...after: readonly string[]): unknown =>
+    JSON.parse(run("raft", after, { json: true, steps: "20" })).run;
   expect(steps("0:timeout S2 election", "1:drop S2 > S3", "2:split S1 | S2 S3", "9:heal")).toEqual(
     steps("0:timeout S2 election timeout", "1:drop S2 S3 RequestVote", "2:isolate S1", "9:reconnect S1"),
   );

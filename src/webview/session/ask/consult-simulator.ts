@@ -59,7 +59,12 @@ export class Simulator {
     if (order.script === undefined || !isKnown)
       return { simulations, direction: withDescription(direction, offer, await this.#describe(lab, casts)) };
     const continued = onScreen && lab === run?.lab ? { ...run, step: onScreen.step } : undefined;
-    const { title, text, run: played, stepCount = 0 } = await this.director(lab, {
+    const {
+      title,
+      text,
+      run: played,
+      stepCount = 0,
+    } = await this.director(lab, {
       kind: "play",
       script: order.script,
       onScreen: continued,
@@ -81,13 +86,19 @@ export class Simulator {
 
   /** A user's simulation may be marked as private. */
   async #describe(lab: string, casts: Casts): Promise<Description | undefined> {
-    const result = await this.#cached(lab, { kind: "describe", casts }).catch(ignoring("words can answer without a run"));
+    const result = await this.#cached(lab, { kind: "describe", casts }).catch(
+      ignoring("words can answer without a run"),
+    );
     return result && !hasPrivateMarks(result.text) ? { rules: result.rules ?? "", text: result.text } : undefined;
   }
 
   /** The question would make no sense without its run, so a failure ends the attempt. */
   async #tell(target: LabTarget): Promise<SimulationParts["onScreen"]> {
-    const { text, run, stepCount = 0 } = await this.#cached(target.lab, { kind: "tell", run: target, casts: target.casts ?? {} });
+    const {
+      text,
+      run,
+      stepCount = 0,
+    } = await this.#cached(target.lab, { kind: "tell", run: target, casts: target.casts ?? {} });
     return { text, stepCount, step: run?.step ?? stepCount };
   }
 }

@@ -9,7 +9,13 @@ import { offerSimulations, type OfferSources } from "../../../../src/reading/ask
 import { stepsCitedIn } from "../../../../src/reading/ask/step-citations";
 import type { Received } from "../../../../src/reading/ask/task";
 import { markTurn } from "../../../../src/reading/ask/turn-mark";
-import { splitRun, turnsIn, withAnswer, withFollowUp, withoutAnswers } from "../../../../src/reading/model/asked-question";
+import {
+  splitRun,
+  turnsIn,
+  withAnswer,
+  withFollowUp,
+  withoutAnswers,
+} from "../../../../src/reading/model/asked-question";
 import { type Director, Simulator } from "../../../../src/webview/session/ask/consult-simulator";
 import { askedFence, readFence, subjectFence } from "../../../../src/webview/session/ask/run-fence";
 import { shippedIdeas } from "../ideas/shipped-ideas";
@@ -64,9 +70,16 @@ async function converse(replies: readonly string[], circumstances: Circumstances
 
 describe("a directed run", () => {
   it("is narrated to the model before it writes, and is saved as a run and not as a script", async () => {
-    const { requests, next, words, run, body } = await converse([`It fails.\n${chosen}`, "Tea passes {{step 7}}.\nPicture: none"]);
+    const { requests, next, words, run, body } = await converse([
+      `It fails.\n${chosen}`,
+      "Tea passes {{step 7}}.\nPicture: none",
+    ]);
     expect(requests[1]).toMatch(/^1\. .*Oslo wants tea/m);
-    expect([next, words, run?.caption]).toEqual(["done", "Tea passes (_run, step 7_).", "The model’s moves, in plain Paxos"]);
+    expect([next, words, run?.caption]).toEqual([
+      "done",
+      "Tea passes (_run, step 7_).",
+      "The model’s moves, in plain Paxos",
+    ]);
     expect(replayRun(paxos, run!.target)).toMatchObject({ changes: [], recording: { length: run?.target.step } });
     expect(body).not.toMatch(/request Oslo|It fails/);
   });
@@ -90,7 +103,11 @@ describe("a directed run", () => {
 
   it("can be in another simulation, which is described only on request", async () => {
     const { requests, run } = await converse(["Simulation: transaction-commit", script("from normal"), "All commit."]);
-    expect(requests.map((text) => /^<simulation>\n([\w-]+)/m.exec(text)?.[1])).toEqual(["paxos", "transaction-commit", undefined]);
+    expect(requests.map((text) => /^<simulation>\n([\w-]+)/m.exec(text)?.[1])).toEqual([
+      "paxos",
+      "transaction-commit",
+      undefined,
+    ]);
     expect(run?.target.lab).toBe("transaction-commit");
   });
 
@@ -100,8 +117,12 @@ describe("a directed run", () => {
 
   it("that the simulator gives up on goes back for repair, and a simulation that fails is not offered", async () => {
     const failing = (kind: string): Simulator =>
-      new Simulator((lab, request) => (request.kind === kind ? Promise.reject(new Error("Too slow.")) : director(lab, request)));
-    expect((await converse([chosen, "No."], { simulator: failing("play") })).requests[1]).toMatch(/Too slow[^]*repaired/);
+      new Simulator((lab, request) =>
+        request.kind === kind ? Promise.reject(new Error("Too slow.")) : director(lab, request),
+      );
+    expect((await converse([chosen, "No."], { simulator: failing("play") })).requests[1]).toMatch(
+      /Too slow[^]*repaired/,
+    );
     expect((await converse(["No."], { simulator: failing("describe") })).requests[0]).not.toContain("paxos");
   });
 
@@ -120,9 +141,14 @@ describe("a question about the run on screen", () => {
   const body = `Why here?\n\n${fence}`;
 
   it("sends its steps, and links only to those that it has", async () => {
-    const { requests, saved = "" } = await converse(["At {{step 2}} it asks, then waits {{steps 3-4, 5}} and ends {{step 6}}."], { body });
+    const { requests, saved = "" } = await converse(
+      ["At {{step 2}} it asks, then waits {{steps 3-4, 5}} and ends {{step 6}}."],
+      { body },
+    );
     expect(requests[0]).toMatch(/^5\. .*\nNo property[^]*<question>\nWhy here\?\n</m);
-    expect(saved).toBe("At step 2 (_run, step 2_) it asks, then waits (_run, steps 3–4_) (_run, step 5_) and ends (step 6).");
+    expect(saved).toBe(
+      "At step 2 (_run, step 2_) it asks, then waits (_run, steps 3–4_) (_run, step 5_) and ends (step 6).",
+    );
     expect(stepsCitedIn(readSavedReply(saved)).map(({ last }) => last)).toEqual([2, 4, 5]);
   });
 
@@ -136,7 +162,9 @@ describe("a question about the run on screen", () => {
   it("keeps each question's run apart from its words and its answer", () => {
     const answer = { model: "Oracle", text: "Because." };
     const thread = withAnswer(withFollowUp(withAnswer(body, answer), "And here?", fence), answer);
-    expect(turnsIn(thread)).toMatchObject(["Why here?", "And here?"].map((question) => ({ question, run: fence, answer })));
+    expect(turnsIn(thread)).toMatchObject(
+      ["Why here?", "And here?"].map((question) => ({ question, run: fence, answer })),
+    );
     expect(withoutAnswers(thread)).toBe(body);
   });
 });

@@ -8,16 +8,20 @@ import { positionThatNeeds } from "../handles/outcomes";
 import type { Lab } from "../lab";
 import type { SavedRun } from "../runs/run";
 import { type CueOptions, type CueRun, playCue } from "../story/cue-run";
+import { evidenceOfStep } from "../story/evidence";
 import { type Pair, pairOf, type PairWords } from "../story/pair";
 import { type NamedStep, placePhrases } from "../story/phrases";
-import { tellRun } from "../story/story";
+import { type Staging, tellRun } from "../story/story";
 import { beatsBefore, type Clip, clipOf } from "../story/clip";
+import { isUserLab } from "../user-lab";
 
 /** A link to a run. The reading layer has validated `run`, which holds the settings and steps of a shared one. */
 type Reference = SavedRun & { readonly run?: object | undefined };
 
 /** The part of a scene (`reading/model/scene.ts`) that concerns its run. */
 interface CuedScene extends CueOptions {
+  readonly id?: string;
+  readonly switches?: readonly RuleSwitch[];
   readonly cue:
     | { readonly kind: "run"; readonly target: Reference }
     | { readonly kind: "turn" | "figure" | "paper" | "image" | "title" };
@@ -111,6 +115,20 @@ function startOf(played: CueRun, earlier: readonly CueRun[]): number {
   return stays ? played.to : Math.max(shown < played.to ? shown : 0, isWhole ? 0 : earliest);
 }
 
+/**
+ * Rests a remark on the step at which its rule decides, or at its start if that is later, because the end of a run
+ * seldom shows the mechanism. A cue with “keep:” has chosen its last frame, and so has every built-in remark.
+ */
+function restAtDecision(lab: Lab, scene: CuedScene, played: CueRun, from: number): Staging {
+  const [rule] = scene.switches ?? [];
+  const isChosen = !isUserLab(lab) || scene.keep !== undefined || scene.handles !== undefined;
+  if (isChosen || !scene.id?.startsWith("remark:") || !rule || played.setup.off.includes(rule.id)) return {};
+  const decision = pairOfSwitch(lab, [], { scene, rule })?.kept.staging.decision;
+  if (!decision?.at || decision.at > played.to) return {};
+  const restsAt = Math.max(decision.at, from);
+  return { decision, restsAt, evidence: evidenceOfStep(played, restsAt) };
+}
+
 /** `isAsking` is whether the scene's question is open. A scene without a question always hides what its cue names. */
 export function clipOfScene(
   lab: Lab,
@@ -134,7 +152,8 @@ export function clipOfScene(
       .flatMap((other) => (other.handles ? [] : (runOfScene(lab, other) ?? [])));
   const from = Math.min(played.from ?? startOf(played, earlier()), to);
   const hidden = isAsking ? (scene.hide ?? []) : scene.prediction ? undefined : scene.hide;
-  const clip = clipOf(played, from, to, { hidden, kept, askedAt: scene.prediction && to });
+  const staging = { hidden, kept, askedAt: scene.prediction && to, ...restAtDecision(lab, scene, played, from) };
+  const clip = clipOf(played, from, to, staging);
   return scene.phrases && !scene.handles
     ? clipOf(played, from, to, { ...clip.staging, phrases: placePhrases(clip, scene.phrases) })
     : clip;

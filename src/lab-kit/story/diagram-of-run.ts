@@ -9,6 +9,7 @@ import { layOutDiagram } from "../../views/diagram/lay-out-diagram";
 import type { Diagram, DiagramSource } from "../../views/diagram/diagram";
 import type { Lab } from "../lab";
 import { hasAdoptedProposal } from "../settings";
+import { isUserLab } from "../user-lab";
 import { violationCallout } from "./violations";
 
 export interface RunPosition {
@@ -54,6 +55,8 @@ export function diagramSourceOf(position: RunPosition, options: SceneOptions = {
     presenter,
     live,
     picture: lab.picture?.(world, context, setup),
+    // The built-in pictures are spaced by hand.
+    favoursMessages: isUserLab(lab),
     connected: lab.links?.(setup, world),
     violation,
     // A picture's callouts explain the paper's protocol.

@@ -29,6 +29,20 @@ function observationsAt({ lab, setup, run }: ScenarioRun, cursor: number): reado
 const isHarmedAt = (played: ScenarioRun, cursor: number): boolean =>
   observationsAt(played, cursor).some(({ isWrong }) => isWrong);
 
+/** Returns the people who hold a wrong answer in a state, under the simulation's own names for them. */
+export const victimsAt = (played: ScenarioRun, cursor: number): readonly string[] =>
+  observationsAt(played, cursor).flatMap(({ who, isWrong }) => (isWrong ? who : []));
+
+/** Returns the state since which a person has observed what they do at the end of a run. */
+export function observedAt(played: EndedRun, who: string): number {
+  const textAt = (cursor: number): string | undefined =>
+    observationsAt(played, cursor).findLast((one) => one.who === who)?.text;
+  const last = textAt(played.to);
+  let cursor = played.to;
+  while (cursor > 0 && textAt(cursor - 1) === last) cursor--;
+  return cursor;
+}
+
 /**
  * Returns at most two observations, in the reader's words: the first, and the first wrong one or else the last. In a
  * run that `isStuck`, waiting is the harm.
@@ -68,6 +82,12 @@ export function settledAt(played: EndedRun, decidedAt: number, since: number): n
 export function untilFinal(played: EndedRun, since: number): EndedRun {
   for (let to = since; to < played.to; to++)
     if (observationsAt(played, to).some(({ isFinal }) => isFinal)) return { ...played, to };
+  return played;
+}
+
+/** Cuts a run short at the first state, from `since` on, in which somebody holds a wrong answer. */
+export function untilHarmed(played: EndedRun, since: number): EndedRun {
+  for (let to = since; to < played.to; to++) if (isHarmedAt(played, to)) return { ...played, to };
   return played;
 }
 

@@ -7,6 +7,7 @@ import { mapMarks } from "../../views/diagram/board/tree";
 import { messageLabel } from "../../views/diagram/message-label";
 import type { PastMessage } from "../../views/diagram/staging";
 import type { Presenter } from "../../views/presenter";
+import { isUserLab } from "../user-lab";
 import { valuesAt } from "./divergence";
 import { isSameName } from "./phrases";
 import type { PlacedPhrase, Story } from "./story";
@@ -42,7 +43,7 @@ function messagesOf({ run, lab }: Story, { step, marks, state = 0 }: PlacedPhras
   if (!event || step === "start") return [];
   const [first] = event.sent;
   if (!first) return event.packet ? [event.packet] : [];
-  const sent = step === "end" ? [] : event.sent.filter((packet) => termOf(packet) === termOf(first));
+  const sent = step === "end" ? [] : event.sent.filter((one) => isUserLab(lab) || termOf(one) === termOf(first));
   // A scenario often leaves part of a broadcast in flight for ever, because it plays no part in the story.
   const handled = sent.filter(({ id }) => run.events.some(({ packet }) => packet?.id === id));
   return handled.length > 0 ? handled : sent;
@@ -50,16 +51,17 @@ function messagesOf({ run, lab }: Story, { step, marks, state = 0 }: PlacedPhras
 
 /** Returns undefined unless the story rests in this state, and its passage names something. */
 export function figureAt(story: Story, cursor: number): Figure | undefined {
-  const { restsAt, phrases, kept, decision } = story.staging ?? {};
-  if (cursor !== restsAt || !(kept ?? phrases)) return undefined;
+  const { restsAt, phrases, kept, decision, evidence } = story.staging ?? {};
+  if (cursor !== restsAt || !(evidence ?? kept ?? phrases)) return undefined;
   // Whatever the cue keeps, a phrase must find the message that it lights in this frame.
   const lit = phrases?.filter(({ state, marks }) => state === cursor && marks.length > 0) ?? [];
   const idsOf = (phrase: PlacedPhrase): readonly number[] => messagesOf(story, phrase).map(({ id }) => id);
-  const all = [...(kept ?? phrases ?? []), ...lit];
-  const named = new Set(all.filter(({ marks }) => kept !== undefined || marks.length > 0).flatMap(idsOf));
+  const all = [...(evidence ? [] : (kept ?? phrases ?? [])), ...lit];
+  const required = all.filter(({ marks }) => kept !== undefined || marks.length > 0);
+  const named = new Set([...(evidence ?? []), ...required.map(idsOf)].flat());
   // A pair that rests at its decision keeps the message that prompted it.
   const prompt = cursor === decision?.at && decision.idle === undefined && story.run.events[cursor - 1]?.packet;
-  const groups = [...all.map(idsOf), prompt ? [prompt.id] : []];
+  const groups = [...(evidence ?? []), ...all.map(idsOf), prompt ? [prompt.id] : []];
   const handled = story.run.events.slice(0, cursor).flatMap(({ action: { type }, packet }) => {
     const group = groups.findIndex((ids) => packet !== undefined && ids.includes(packet.id));
     return packet && group >= 0 && (type === "deliver" || type === "drop")

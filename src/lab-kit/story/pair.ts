@@ -5,17 +5,22 @@ import type { ProtocolRule } from "../lab";
 import { ADDED_STEPS_MAX, pauseBefore, type ReplayedRun, replaySteps } from "./replay-steps";
 import { ScriptRunner } from "../runs/script-runner";
 import { openScenario } from "../settings";
+import { isUserLab } from "../user-lab";
 import { firstDeviation } from "./conclusion";
 import { leftToItself, withReplies } from "./continuations";
 import {
   type EndedRun,
   endingOf,
   type JudgedObservation,
+  observedAt,
   sentenceOf,
   settledAt,
   untilFinal,
+  untilHarmed,
   untilObserved,
+  victimsAt,
 } from "./ending";
+import { evidenceOfSide } from "./evidence";
 import { finishedAt, type Harm, stallIn, violationIn } from "./harm";
 import { decidingMark, decisionOf, divergenceOf, firstNoticed, isPrevented } from "./divergence";
 import { type ScenarioRun, type Staging, tellRun } from "./story";
@@ -65,7 +70,7 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
   const isKept = others.length === shown.setup.off.length;
   const outcome = isKept ? withRuleOff(shown, [...others, rule.id], rule) : withRuleOn(shown, others, rule);
   if (!outcome) return undefined;
-  const { kept, broken, harm, keptEnd, same } = outcome;
+  const { kept, broken, harm } = outcome;
   const decidedAt = decisionOf(kept, broken, { rule: rule.id, limit: harm.at, isNamed: decisions !== undefined });
   const from = startOf(outcome, decidedAt);
   const isOneSided = decidedAt > 1 && isPrevented(kept, broken, rule.id, decidedAt);
@@ -73,7 +78,8 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
   const asSide = (played: ScenarioRun) => ({ ...played, switched: rule.id });
   const mark = isOneSided ? undefined : decidingMark(asSide(kept), asSide(broken), decidedAt);
   const preventedAt = isOneSided ? broken.run.events[decidedAt - 1]?.node : undefined;
-  const side = (played: EndedRun, failure?: Staging["harm"]): Omit<Side, "ending" | "line"> => {
+  const { harmed, spared, victim } = endsOf(outcome, decidedAt);
+  const side = (played: EndedRun, other: ScenarioRun, failure?: Staging["harm"]): Omit<Side, "ending" | "line"> => {
     const end = played.to;
     const idle = failure ? undefined : preventedAt;
     const at = Math.min(idle === undefined ? decidedAt : decidedAt - 1, played.run.length);
@@ -83,18 +89,14 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
     const clip = clipOf({ ...played, run }, Math.min(from, at || end), Math.max(end, at), {
       decision: { at, mark, idle },
       harm: failure,
-      kept: [],
+      ...(isUserLab(played.lab)
+        ? { evidence: evidenceOfSide(played, other, idle === undefined ? at : 0, victim) }
+        : { kept: [] }),
     });
     return { ...clip, switched: rule.id, decidedAt: at };
   };
-  const isStuck = harm.property === undefined;
-  const failed = { ...broken, to: harm.at };
-  const violatedAt = broken.run.violations().find(({ property }) => property === harm.property)?.step ?? harm.at;
-  const harmed = isStuck ? failed : untilFinal(untilObserved(failed), violatedAt);
-  const sparedAt = Math.max(keptEnd, Math.min(decidedAt, kept.run.length));
-  const spared = untilObserved({ ...kept, to: settledAt({ ...kept, to: sparedAt }, decidedAt, same) });
-  const good = side(untilFinal(spared, Math.max(decidedAt, same)));
-  const bad = side(harmed, { at: harmed.to, isStuck });
+  const good = side(spared, broken);
+  const bad = side(harmed, kept, { at: harmed.to, isStuck: harm.property === undefined });
   const [keptEnding, brokenEnding] = endingsOf(good, bad, harm);
   const [keptLine, brokenLine] = decisions ?? contrastOf(keptEnding, brokenEnding) ?? promiseAndHarm(good, harm);
   return {
@@ -104,6 +106,36 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
     failsAt: Math.min(harm.at, harmed.to),
     harm: { ...harm, at: harmed.to, cause: cause ?? harm.cause },
   };
+}
+
+interface Ends {
+  readonly harmed: EndedRun;
+  readonly spared: EndedRun;
+  /** The person who gets a wrong answer, if the kit has to find the evidence. */
+  readonly victim?: string | undefined;
+}
+
+/**
+ * Returns both sides, each up to the state in which it rests. A built-in simulation plays on to the end that its guide
+ * describes. A user's stops at the first wrong answer, because later steps often repair the state that caused it.
+ */
+function endsOf({ kept, broken, harm, keptEnd, same }: Outcome, decidedAt: number): Ends {
+  const failed = { ...broken, to: harm.at };
+  const violatedAt = broken.run.violations().find(({ property }) => property === harm.property)?.step ?? harm.at;
+  const harmed = harm.property === undefined ? failed : untilFinal(untilObserved(failed), violatedAt);
+  const sparedAt = Math.max(keptEnd, Math.min(decidedAt, kept.run.length));
+  const settled = untilObserved({ ...kept, to: settledAt({ ...kept, to: sparedAt }, decidedAt, same) });
+  const spared = untilFinal(settled, Math.max(decidedAt, same));
+  if (!isUserLab(kept.lab)) return { harmed, spared };
+  const noticed = untilHarmed(harmed, violatedAt);
+  const victim = victimsAt(noticed, noticed.to).at(-1);
+  if (victim === undefined || noticed.to === harmed.to) return { harmed, spared, victim };
+  // The side with the rule stops at the same person's answer, so that the two frames can be compared.
+  const answered = { ...kept, to: observedAt({ ...kept, to: same }, victim) };
+  const isAnswer =
+    answered.to >= decidedAt &&
+    !endingOf(answered).some(({ who, isWaiting }) => isWaiting && who === kept.lab.presenter.word(victim));
+  return { harmed: noticed, spared: isAnswer ? answered : spared, victim };
 }
 
 /** Falls back on the promise that one side keeps and the other breaks, unless only the latter harms a person. */
@@ -162,7 +194,9 @@ function* replaysOf(shown: EndedRun, off: readonly string[]): Generator<Replayed
   const isOwn = firstDeviation(shown, shown.run.length) === Infinity;
   // Without a script, the scenario is its plan and its seed rather than one order of deliveries.
   if (isOwn && !shown.scenario.script) yield* rescheduled(shown, off);
-  for (const additions of ["last", "at once"] as const) {
+  const orders = ["last", "at once"] as const;
+  // A wrong answer that arrives last may find its cause already repaired.
+  for (const additions of isUserLab(shown.lab) ? orders.toReversed() : orders) {
     const replay = replaySteps(shown, off, { additions });
     yield withReplies(replay, divergenceOf(shown, replay) - 1);
   }

@@ -16,6 +16,8 @@ interface Direction {
   readonly focus?: Focus | undefined;
   /** The ids of messages to label instead of the beat's own, such as the one that a question is about. */
   readonly labelled?: readonly number[];
+  /** Whether the wave has every message that the beat sends, rather than only those of its first type. */
+  readonly showsAllSent?: boolean;
   /** Whether messages outside the beat are drawn, as small dots. */
   readonly showsStrays: boolean;
   readonly showsLegend: boolean;
@@ -43,7 +45,7 @@ export function composeKeyframe(diagram: Diagram, direction: Direction, presente
   const told =
     labelled.length > 0
       ? { wave: labelled, hasArrived: false }
-      : withoutOmitted(waveOf(cast, focus, diagram, presenter), direction);
+      : withoutOmitted(waveOf(direction, diagram, presenter), direction);
   const others = diagram.dots
     .filter((dot) => showsStrays || isStuck(dot, diagram) || isVisibleValue(dot))
     .filter(({ packet }) => !told.wave.some((dot) => dot.packet.id === packet.id));
@@ -91,15 +93,16 @@ export const isLoss = (cast: BeatRoles | undefined): boolean => cast?.lead.actio
  * if a delivery is highlighted, they are the ones that it received. A violation is about a state, so it has none.
  */
 function waveOf(
-  cast: BeatRoles | undefined,
-  focus: Focus | undefined,
+  { cast, focus, showsAllSent = false }: Direction,
   diagram: Diagram,
   presenter: Presenter,
 ): Pick<Cues, "wave" | "hasArrived"> {
   if (!cast || focus?.tone === "violation") return { wave: [], hasArrived: false };
   const termOf = ({ message }: Packet<unknown>): string => presenter.message(message).term;
   const [first] = cast.lead.sent;
-  const sent = cast.events.flatMap((event) => event.sent).filter((one) => first && termOf(one) === termOf(first));
+  const sent = cast.events
+    .flatMap((event) => event.sent)
+    .filter((one) => first && (showsAllSent || termOf(one) === termOf(first)));
   // Show a blocked message leaving its sender, with its label, before it is shown as waiting.
   const leaving = diagram.dots.filter(({ packet }) => sent.some(({ id }) => id === packet.id)).map(released);
   if (leaving.length > 0 && !(focus && cast.lead.action.type === "deliver"))

@@ -1,20 +1,20 @@
 // What a clip or a chart shows for the reader's place in its passage.
 import { movesOfStep } from "../../lab-kit/charts/phrase-moves";
-import type { Clip } from "../../lab-kit/story/clip";
+import { type Clip, restOf } from "../../lab-kit/story/clip";
 import type { LabReference } from "../../reading/model/session";
 import type { Autoplay } from "../chart/use-autoplay";
 import type { ReadingPlace } from "../follow/cursor";
 import type { Showing } from "./showing";
 
-export function stateAt({ from, to, staging }: Clip, { phrase }: ReadingPlace): number {
-  return phrase < 0 ? from : (staging.phrases?.[phrase]?.state ?? to);
+export function stateAt(clip: Clip, { phrase }: ReadingPlace): number {
+  return phrase < 0 ? clip.from : (clip.staging.phrases?.[phrase]?.state ?? restOf(clip));
 }
 
 /** Returns the state in which a scene opens, and the one up to which it plays by itself. */
 export function openingState(clip: Clip, { plays, pacing }: Showing): readonly [number, number] {
   const left = pacing?.pausedAt;
   if (left !== undefined) return [left, left];
-  if (!pacing || !clip.staging.phrases) return [plays ? clip.from : clip.to, clip.to];
+  if (!pacing || !clip.staging.phrases) return plays ? [clip.from, clip.to] : [restOf(clip), restOf(clip)];
   const state = plays ? clip.from : stateAt(clip, pacing.place.state);
   return [state, state];
 }

@@ -1,7 +1,8 @@
-// A scene's last frame as plain SVG, for the stage's drawings and wherever nothing can play.
+// A scene's resting frame as plain SVG, for the stage's drawings and wherever nothing can play.
 import type { JSX } from "preact";
 import type { Lab } from "../../lab-kit/lab";
 import { clipOfScene } from "../../lab-kit/scenes/guide-runs";
+import { restOf } from "../../lab-kit/story/clip";
 import { stagedKeyframe } from "../../lab-kit/story/staged-keyframe";
 import { beatLeadingTo } from "../../lab-kit/story/story";
 import { figureWidth } from "../../reading/figures/figure";
@@ -35,7 +36,7 @@ export function SceneStill({ lab, scene, casts, width, height }: StillProps): JS
   const clip = clipOfScene(guideLab(lab, casts), [], scene, scene.prediction !== undefined);
   if (!clip) return null;
   const { presenter } = clip.lab;
-  const keyframe = stagedKeyframe(clip, beatLeadingTo(clip, clip.to), {
+  const keyframe = stagedKeyframe(clip, beatLeadingTo(clip, restOf(clip)), {
     presenter,
     size: fitDiagram({ width, height }).size,
   });

@@ -92,7 +92,7 @@ describe("a pair", () => {
     expect(harm).toMatchObject({ property: undefined, headline: "This never happens: “B is paid”" });
   });
 
-  it("names the decision, and rings the same cell on both sides until they come to rest", () => {
+  it("names the decision, and rings the same cell on both sides from then on", () => {
     const { kept, broken } = pairIn("slow", "dedupe")!;
     expect([kept, broken].map((side) => narrationAt(side, side.decidedAt))).toEqual([
       "B ignores the repeat.",
@@ -103,7 +103,7 @@ describe("a pair", () => {
       expect(side.staging.decision?.mark).toBe("B count");
       for (const beat of beatsOf(side))
         expect(stagedKeyframe(side, beat, view).marks.some(({ key }) => key === "decision")).toBe(
-          beat.to >= side.decidedAt && beat.to !== side.to,
+          beat.to >= side.decidedAt,
         );
     }
   });

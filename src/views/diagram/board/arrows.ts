@@ -1,6 +1,6 @@
 // Draws a diagram's arrows along their *routes* (polylines), and positions each arrow's rounded label (its *pill*)
 // where it covers as little as possible. A *mark* is an element of the diagram, such as a node or a cell.
-import { clamp, roundToHundredth } from "../../../base/numbers";
+import { clamp, roundToHundredth, sum } from "../../../base/numbers";
 import {
   distance,
   inflateRect,
@@ -64,6 +64,7 @@ export function routeBetween(from: string, to: string, canvas: Canvas, options: 
     stage: canvas.stage,
     clearance,
     shortest: clearance * (isCut ? 3.3 : 1.3),
+    crossesHalfway: canvas.m.favoursMessages,
   });
 }
 
@@ -149,6 +150,8 @@ interface BerthOptions {
 
 const CONFUSION_COST = 3;
 const HIDDEN_ROUTE_COST = 2;
+/** The price of a label that lies wholly on a card, even on a blank part. */
+const ON_CARD_COST = 6;
 
 /** Counts the routes that pass under a pill, which is treated as a row of discs. */
 function countHidden({ x, y, width, height }: Rect, routes: readonly Route[]): number {
@@ -158,6 +161,11 @@ function countHidden({ x, y, width, height }: Rect, routes: readonly Route[]): n
   return routes.filter((route) => centres.some((centre) => distanceToRoutes(centre, [route]) < height / 2)).length;
 }
 
+/** Returns the share of a label that lies on cards and props. */
+export const shareOnCards = (label: Rect, { obstacles }: Canvas): number =>
+  sum(obstacles.map(({ rect, cost }) => (cost === CARD_COST ? overlap(rect, label) : 0))) /
+  (label.width * label.height);
+
 const boundsOfRoute = (route: Route, size: Size): Rect => boundsOf(route.map(({ x, y }) => ({ x, y, ...size })));
 
 /** Finds the best position for a pill, on its route or beside it. */
@@ -166,8 +174,9 @@ export function findBerth(route: Route, size: Size, canvas: Canvas, options: Ber
   const steps = clamp(Math.round(lengthOf(route) / 8), 4, 32);
   const dx = size.width / 2 + 9 + (spread - 1) * 22;
   const dy = (size.height / 2 + 7) * spread;
+  const { favoursMessages } = canvas.m;
   // A pill on a short route would hide it.
-  const isShort = lengthOf(route) < size.height * 2;
+  const isShort = lengthOf(route) < size.height * (favoursMessages ? 2.8 : 2);
   const beside = isShort ? 0 : 0.45;
   const offsets = [
     [0, 0, isShort ? 1.5 : 0],
@@ -190,9 +199,12 @@ export function findBerth(route: Route, size: Size, canvas: Canvas, options: Ber
   const blind = { spot: { ...pointOnRoute(route, wanted), ...size, share: wanted }, covers: 1, hidesText: true };
   const nearby = exposed.filter((other) => overlap(boundsOfRoute(other, size), reach) > 0);
   const rate = (spot: Rect): number =>
+    (favoursMessages ? shareOnCards(spot, canvas) * ON_CARD_COST : 0) +
     (distanceToRoutes(spot, rivals) < distanceToRoutes(spot, [route]) - 2 ? CONFUSION_COST : 0) +
     countHidden(spot, nearby) * HIDDEN_ROUTE_COST;
-  return chooseSpot(spots, { occupied }, rivals.length + nearby.length > 0 ? rate : undefined) ?? blind;
+  return (
+    chooseSpot(spots, { occupied }, favoursMessages || rivals.length + nearby.length > 0 ? rate : undefined) ?? blind
+  );
 }
 
 function isDirect(route: Route, { obstacles }: Canvas): boolean {

@@ -162,7 +162,10 @@ function wordsOf(
   const main = full[0].isWhole || value.short === undefined ? full : paragraph(say(value.short), style, room.width);
   if (isSpan && (!main[0].isWhole || lines === 0)) return [];
   const detail = paragraph(say(value.detail), { ...style, bold: false, size: m.small }, room.width);
-  return detail[0].isWhole && heightOf([main, detail]) <= room.height ? [main, detail] : [main];
+  const smaller = m.favoursMessages ? [paragraph(label, { ...style, size: m.small }, room.width)] : [];
+  const mains = [main, ...smaller.filter(([{ isWhole }]) => isWhole)];
+  const above = mains.find((one) => heightOf([one, detail]) <= room.height);
+  return above && detail[0].isWhole && detail[0].height > 0 ? [above, detail] : [main];
 }
 
 function drawContent(value: Value, state: CellState, rect: Rect, canvas: Canvas, options: ContentOptions): void {

@@ -2,13 +2,14 @@
 import { memoize } from "../../../base/maps";
 import { clamp, sum } from "../../../base/numbers";
 import type { Rect, Size } from "../../draw/geometry";
+import { measureText } from "../../draw/text-metrics";
 import type { GridMark, GroupMark, Mark } from "./contract";
 import { draw } from "./draw";
 import { laneHeadRects, pinRect, projectionOf } from "./field-layout";
 import { placeLogs } from "./logs-layout";
-import { gapOf, gridTracks, insetsOf, measure } from "./measure";
-import { type Metrics, narrowMetrics, roomyMetrics, withLegibleText, zoomMetrics } from "./metrics";
-import type { Placed } from "./placed";
+import { gapOf, gridTracks, hasRoleAbove, insetsOf, measure } from "./measure";
+import { LEGIBLE_SIZE, type Metrics, narrowMetrics, roomyMetrics, withLegibleText, zoomMetrics } from "./metrics";
+import { allPlaced, type Placed } from "./placed";
 import { bottom, fromEdges, inset, left, right, top } from "../../draw/rects";
 import { contains, type FieldMark, isField, isGridRow, isGroup, isNode, pinsOf } from "./tree";
 
@@ -34,7 +35,37 @@ const EDGE = 10;
 /** On a stage with at least this aspect ratio, a board is transposed if that enlarges it. */
 const LOW_ASPECT = 1.8;
 
-export function layOutBoard(root: Mark, stage: Size, isLive = false): BoardLayout {
+interface LayoutOptions {
+  readonly live?: boolean | undefined;
+  readonly favoursMessages?: boolean | undefined;
+}
+
+/** The width of a role of about ten letters. */
+const ROLE_WIDTH_MIN = 60;
+
+/** Gives all roles a second line if any card's name leaves too little room. The roles' own text plays no part. */
+export function layOutBoard(root: Mark, stage: Size, options: LayoutOptions = {}): BoardLayout {
+  const { live = false, favoursMessages = false } = options;
+  const layout = layOutWith(root, stage, live, { favoursMessages, roleLine: 0 });
+  const { title, padding } = layout.metrics;
+  const isCramped = ({ mark, rect, use }: Placed): boolean => {
+    if (!isNode(mark) || !hasRoleAbove(mark) || use === "column head") return false;
+    const name = measureText(mark.name ?? mark.id, { size: title, bold: true });
+    return rect.width - name - 1.7 * title - 1.5 * padding < ROLE_WIDTH_MIN;
+  };
+  return favoursMessages && allPlaced(layout.root).some(isCramped)
+    ? layOutWith(root, stage, live, { favoursMessages, roleLine: LEGIBLE_SIZE * 1.1 })
+    : layout;
+}
+
+function layOutWith(
+  root: Mark,
+  stage: Size,
+  isLive: boolean,
+  choices: Pick<Metrics, "favoursMessages" | "roleLine">,
+): BoardLayout {
+  const roomy = { ...roomyMetrics, ...choices };
+  const narrow = { ...narrowMetrics, ...choices };
   const isNarrow = stage.width < NARROW_WIDTH;
   // The side margins are for arrows that pass around cards, which a grid, logs, a ring or lanes do not need.
   const needsGutters = !contains(root, (mark) => isField(mark) || mark.kind === "grid" || mark.kind === "logs");
@@ -44,15 +75,15 @@ export function layOutBoard(root: Mark, stage: Size, isLive = false): BoardLayou
   const across = isPlot ? 4 : gutter;
   const down = isPlot ? 2 : EDGE;
   const room = { width: stage.width - 2 * across, height: stage.height - 2 * down };
-  const roomyZoom = memoize((mark: Mark) => zoomToFit(measure(mark, roomyMetrics), room));
+  const roomyZoom = memoize((mark: Mark) => zoomToFit(measure(mark, roomy), room));
   const isLow =
     stage.width >= LOW_ASPECT * stage.height && contains(root, (mark) => isGroup(mark) && !!mark.transposes);
   const low = isLow ? transposed(root) : root;
   const tree = isNarrow ? withCalloutBelow(root) : roomyZoom(low) > roomyZoom(root) ? low : root;
   const usual =
     !isNarrow && roomyZoom(tree) >= ROOMY_ZOOM_MIN
-      ? zoomMetrics(roomyMetrics, roomyZoom(tree))
-      : squeezedMetrics(measure(tree, narrowMetrics), room, isNarrow ? 1.1 : 1.2);
+      ? zoomMetrics(roomy, roomyZoom(tree))
+      : squeezedMetrics(narrow, tree, room, !isNarrow ? 1.2 : choices.favoursMessages ? 1 : 1.1);
   // In free play, the messages between the heads of a grid's columns need a lane for each arch.
   const metrics = isLive && !isNarrow && tree.kind === "grid" ? { ...usual, sky: usual.sky * 2 } : usual;
   const natural = measure(tree, metrics);
@@ -73,9 +104,10 @@ const zoomToFit = ({ width, height }: Size, room: Size, squeeze = 0): number =>
  * Fits the narrow metrics to the room. Text cannot shrink any further, so a board that is only too wide is squeezed
  * from the sides, and one that is only too tall keeps its widths.
  */
-function squeezedMetrics(natural: Size, room: Size, zoomMax: number): Metrics {
+function squeezedMetrics(narrow: Metrics, tree: Mark, room: Size, zoomMax: number): Metrics {
+  const natural = measure(tree, narrow);
   const zoom = Math.min(zoomToFit(natural, room, SQUEEZE_MIN), zoomMax);
-  return zoomMetrics(narrowMetrics, zoom, Math.max(zoom, clamp(room.width / natural.width, SQUEEZE_MIN, 1)));
+  return zoomMetrics(narrow, zoom, Math.max(zoom, clamp(room.width / natural.width, SQUEEZE_MIN, 1)));
 }
 
 function transposed(mark: Mark): Mark {
@@ -110,30 +142,59 @@ function place(mark: Mark, rect: Rect, m: Metrics, endsRow = false): Placed {
   return { mark, rect, children: isNode(mark) && mark.holds ? [place(mark.holds, inner, m)] : [] };
 }
 
-/** Keeps a cell from growing as tall as a card that stands beside it. */
-function limitHeight(mark: Mark, area: Rect, m: Metrics): Rect {
+/** A compact phone grows by at most this much. */
+const PHONE_STRETCH_MAX = 1.12;
+
+const isCompactPhone = (mark: Mark, m: Metrics): boolean =>
+  m.favoursMessages && mark.kind === "phone" && mark.width === undefined;
+
+/** Keeps a cell or a compact phone from growing as large as a card that stands beside it. */
+function limitSize(mark: Mark, area: Rect, m: Metrics): Rect {
+  if (isCompactPhone(mark, m))
+    return { ...area, height: Math.min(area.height, measure(mark, m).height * PHONE_STRETCH_MAX) };
   const isLow = mark.kind === "cell" && (mark.size === "small" || mark.size === "tiny");
   return isLow ? { ...area, height: Math.min(area.height, m.smallCell * 1.3) } : area;
+}
+
+/** How many times faster than a mark the room for messages grows, along a row and down a column. */
+const LANE_GROWTH = { row: 3, column: 8 };
+
+/** Returns how fast a group's gaps and each of its children grow, in proportion to their lengths. */
+function growthIn(group: GroupMark, m: Metrics): { readonly gap: number; readonly marks: readonly number[] } {
+  const hasActor = (mark: Mark): boolean => contains(mark, (inner) => isNode(inner) || inner.kind === "phone");
+  const hasLanes = m.favoursMessages && group.marks.filter(hasActor).length > 1;
+  const lane = hasLanes ? LANE_GROWTH[group.kind] : 1;
+  const marks = group.marks.map((child, index) => {
+    const isBetween = index > 0 && index < group.marks.length - 1;
+    if (child.kind === "space") return isBetween && child.size === undefined ? lane : 1;
+    return hasLanes && isCompactPhone(child, m) ? 0.3 : 1;
+  });
+  // Spare width goes only to the marks. Spare height also goes to the gaps, where in-flight messages are drawn.
+  return { marks, gap: group.kind === "row" ? 0 : group.gap === "tight" ? 1 : lane };
 }
 
 function placeGroup(mark: GroupMark, inner: Rect, m: Metrics): readonly Placed[] {
   const isRow = mark.kind === "row";
   const lengths = mark.marks.map((child) => measure(child, m)[isRow ? "width" : "height"]);
   const gapCount = lengths.length - 1;
-  // Spare width goes only to the marks. Spare height also goes to the gaps, where in-flight messages are drawn.
   const natural = sum(lengths) + gapOf(mark, m) * gapCount;
   // A row that has become a column may stand beside something much taller.
   const height = mark.transposes ? Math.min(inner.height, natural * STRETCH_MAX.height) : inner.height;
   const overall = (isRow ? inner.width : height) / natural;
-  const gap = gapOf(mark, m) * (isRow ? Math.min(overall, 1) ** 2 : overall);
-  const stretch = isRow ? (inner.width - gap * gapCount) / sum(lengths) : overall;
+  const evenGap = gapOf(mark, m) * (isRow ? Math.min(overall, 1) ** 2 : overall);
+  const stretch = isRow ? (inner.width - evenGap * gapCount) / sum(lengths) : overall;
+  const growth = m.favoursMessages && overall > 1 ? growthIn(mark, m) : undefined;
+  const weights = lengths.map((length, index) => length * (growth?.marks[index] ?? 0));
+  const gapWeight = gapOf(mark, m) * (growth?.gap ?? 0);
+  const rate = (natural * (overall - 1)) / (sum(weights) + gapWeight * gapCount || 1);
+  const gap = growth ? gapOf(mark, m) + gapWeight * rate : evenGap;
   let edge = isRow ? left(inner) : top(inner) + (inner.height - height) / 2;
   const placed = mark.marks.map((child, index) => {
-    const length = (lengths[index] ?? 0) * stretch;
+    const length = growth ? (lengths[index] ?? 0) + (weights[index] ?? 0) * rate : (lengths[index] ?? 0) * stretch;
     const centre = edge + length / 2;
     edge += length + gap;
     const area = isRow ? { ...inner, x: centre, width: length } : { ...inner, y: centre, height: length };
-    return place(child, limitHeight(child, area, m), m, isRow && index > 0 && index === gapCount);
+    return place(child, limitSize(child, area, m), m, isRow && index > 0 && index === gapCount);
   });
   return isRow ? placed : placed.map((child) => narrowToTwin(child, placed, m));
 }
@@ -183,7 +244,7 @@ function placeGrid(mark: GridMark, rect: Rect, m: Metrics): readonly Placed[] {
       if (!cell) return [];
       const slot = column(index, from, height, padding);
       const widthMax = Math.max(tracks.column * 1.7, cell.kind === "cell" ? measure(cell, m).width : 0);
-      const area = limitHeight(cell, { ...slot, width: Math.min(slot.width, widthMax) }, m);
+      const area = limitSize(cell, { ...slot, width: Math.min(slot.width, widthMax) }, m);
       return [{ routing: "fan", ...place(cell, area, m) }];
     });
     const side = fromEdges(left(rect), from, left(rect) + margin - m.stackGap, from + height);

@@ -14,6 +14,10 @@ export const hasNameBeside = ({ kind, holds, nameAt }: NodeMark): boolean =>
   holds !== undefined &&
   (nameAt ? nameAt === "beside" : kind === "server" && holds.kind === "row");
 
+/** Whether a card has its name and a role above its contents. */
+export const hasRoleAbove = (mark: Mark): boolean =>
+  mark.kind === "server" && mark.holds !== undefined && "role" in mark && !hasNameBeside(mark);
+
 const hasHeadings = (mark: Mark): boolean =>
   isNode(mark) && contains(mark, (inner) => "heading" in inner && inner.heading !== undefined);
 
@@ -30,7 +34,8 @@ export function insetsOf(mark: Mark, m: Metrics): Insets {
       ? [m.nameWidth, band, padding * 1.6, padding + band / 3]
       : [padding * 1.5, band * 2, padding * 1.5, padding + band / 3];
   const side = padding * 0.8;
-  return hasNameBeside(mark) ? [m.nameWidth, side, padding * 1.6, side] : [side, band + padding * 0.7, side, side];
+  if (hasNameBeside(mark)) return [m.nameWidth, side, padding * 1.6, side];
+  return [side, band + padding * 0.7 + (hasRoleAbove(mark) ? m.roleLine : 0), side, side];
 }
 
 export function gapOf({ kind, marks, gap }: GroupMark, m: Metrics): number {
@@ -125,13 +130,21 @@ const PROP_SIZES: Readonly<Record<PropMark["kind"], Size>> = {
   sign: { width: 32, height: 32 },
 };
 
+/** The least height at which a phone shows a notice with its detail and a status, and that at which it has a title too. */
+const COMPACT_PHONE = { plain: 168, titled: 225 };
+
+function usualHeight(mark: PropMark, m: Metrics): number {
+  if (mark.kind !== "phone" || !m.favoursMessages) return PROP_SIZES[mark.kind].height;
+  return mark.title === undefined ? COMPACT_PHONE.plain : COMPACT_PHONE.titled;
+}
+
 export function measure(mark: Mark, m: Metrics): Size {
   const [l, t, r, b] = insetsOf(mark, m);
   const around = ({ width, height }: Size): Size => ({ width: width + l + r, height: height + t + b });
   if (isProp(mark))
     return {
       width: (mark.width ?? PROP_SIZES[mark.kind].width) * Math.sqrt(m.across * m.down),
-      height: (mark.height ?? PROP_SIZES[mark.kind].height) * m.down,
+      height: (mark.height ?? usualHeight(mark, m)) * m.down,
     };
   switch (mark.kind) {
     case "space":

@@ -37,6 +37,10 @@ const roomy = {
   /** The horizontal and vertical factors applied to the preferred size of a plot, a ring or lanes. */
   across: 1,
   down: 1,
+  /** The height of a line for the role below a card's name, or 0 if the role goes beside the name. */
+  roleLine: 0,
+  /** Whether phones are compact, spare room goes to the gaps through which messages travel, and labels avoid cards. */
+  favoursMessages: false,
 };
 
 export type Metrics = Readonly<typeof roomy>;
@@ -72,6 +76,8 @@ export const narrowMetrics: Metrics = {
   stroke: 1.25,
   across: 0.55,
   down: 0.8,
+  roleLine: 0,
+  favoursMessages: false,
 };
 
 /** The lengths that are only ever horizontal, and make room for words. */
@@ -79,7 +85,10 @@ const WIDTHS: ReadonlySet<string> = new Set<keyof Metrics>(["nameWidth", "person
 
 export const zoomMetrics = (metrics: Metrics, zoom: number, widthZoom = zoom): Metrics =>
   Object.fromEntries(
-    Object.entries(metrics).map(([name, length]) => [name, length * (WIDTHS.has(name) ? widthZoom : zoom)]),
+    Object.entries(metrics).map(([name, length]) => [
+      name,
+      typeof length === "number" ? length * (WIDTHS.has(name) ? widthZoom : zoom) : length,
+    ]),
   ) as Metrics;
 
 export const LEGIBLE_SIZE = 12;

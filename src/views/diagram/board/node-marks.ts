@@ -18,7 +18,7 @@ import {
 import type { NodeMark } from "./contract";
 import { iconShapes } from "./icons";
 import type { Placed } from "./placed";
-import { hasNameBeside } from "./measure";
+import { hasNameBeside, hasRoleAbove } from "./measure";
 import { faceShapes } from "./props/draw-prop";
 import { pipShapes, pipsSize } from "./quorums";
 import { bottom, boundsOf, fromEdges, inset, left, overlap, right, top } from "../../draw/rects";
@@ -126,19 +126,22 @@ function drawNameAtLeft({ mark, rect, children: [held] }: Placed<NodeMark>, canv
   const indent = hasIcon ? m.title * 1.25 : 0;
   const titleWidth = indent + title[0].width * 1.04 + m.small * 0.5;
   const roleLines = !isStacked ? 1 : clamp(Math.floor((rect.height - title[0].height - 2) / (m.small * 1.22)), 0, 3);
-  const fitted = paragraph(say(mark.role), styles.role, isStacked ? room : room - titleWidth, Math.max(roleLines, 1));
+  const isWrapped = m.roleLine > 0 && hasRoleAbove(mark);
+  const roleRoom = isStacked || isWrapped ? room : room - titleWidth;
+  const fitted = paragraph(say(mark.role), styles.role, roleRoom, Math.max(roleLines, 1));
   // Omit a role that does not fit beside the name. Screen readers still get it from the node's description.
   const role = roleLines > 0 && (isStacked || fitted[0].isWhole) ? fitted : paragraph("", styles.role, room);
   const middle = rect.y + (mark.kind === "store" ? m.band * 0.3 : 0);
   const y = isStacked ? middle - role[0].height / 2 : top(rect) + (m.band + m.padding * 0.7) / 2;
-  const roleAt = isStacked ? { x, y: y + heightOf([title, role]) / 2 } : { x: x + titleWidth, y: y + 1 };
+  const below = { x, y: y + heightOf([title, role]) / 2 - (isWrapped ? 1 : 0) };
+  const roleAt = isStacked || isWrapped ? below : { x: x + titleWidth, y: y + 1 };
   const icon = { x: x + m.title * 0.5, y, width: m.title, height: m.title };
   canvas.bodies.push(
     ...(hasIcon ? iconShapes(`${id} icon`, mark.icon ?? "server", icon, m.title, iconStyle(mark, opacity, tint)) : []),
     ...textBlock(`${id} name`, { x: x + indent, y }, [title]),
     ...textBlock(`${id} role`, roleAt, [role]),
   );
-  const width = isStacked ? Math.max(titleWidth, role[0].width) : titleWidth + role[0].width;
+  const width = isStacked ? Math.max(titleWidth, role[0].width) : titleWidth + (isWrapped ? 0 : role[0].width);
   const height = isStacked ? heightOf([title, role]) : m.title;
   const centre = isStacked ? middle : y;
   const area = {
@@ -148,6 +151,11 @@ function drawNameAtLeft({ mark, rect, children: [held] }: Placed<NodeMark>, canv
     height: m.title * (isStacked ? 2.4 : 1),
   };
   reserve({ x: x + width / 2, y: centre, width, height }, canvas, area);
+  if (isWrapped)
+    reserve({ x: x + role[0].width / 2, y: below.y, width: role[0].width, height: m.small }, canvas, {
+      ...area,
+      y: below.y,
+    });
   return icon;
 }
 

@@ -5,12 +5,12 @@ import { joinList } from "../../../base/text";
 import { inflateRect, type Rect } from "../../draw/geometry";
 import { pill, type Shape, text } from "../shapes";
 import type { PastArrow, PastMessage } from "../staging";
-import { arrowShapes, COVER_MAX, findBerth, occupyRoute, pillSize, routeShape } from "./arrows";
+import { arrowShapes, COVER_MAX, findBerth, occupyRoute, pillSize, routeShape, shareOnCards } from "./arrows";
 import { type Canvas, failureBadge, numberBadge, routeKey } from "./canvas";
 import type { Board } from "./contract";
 import { distanceToRoutes, lossShare, touchesCross } from "./crosses";
 import { present } from "./draw";
-import { left } from "../../draw/rects";
+import { bottom, left, top } from "../../draw/rects";
 import { keepRight, pointOnRoute, type Route, routeUpTo } from "./router";
 import { hasCard, type Journey, journeyOf, type Traffic } from "./traffic";
 import { isClear } from "../../draw/labels";
@@ -63,7 +63,7 @@ function lineShapes({ packet, route, look: { tint }, isLost }: PastJourney, { m 
     : arrowShapes(key, route, style);
 }
 
-/** The label is plain text, because a pill would seem to be still in flight. */
+/** The label is plain text, because a pill would seem to be still in flight. A tall one has its number on top. */
 function labelShapes(
   { packet, look }: Journey,
   rect: Rect,
@@ -72,10 +72,22 @@ function labelShapes(
 ): readonly Shape[] {
   const key = `past ${packet.id}`;
   const indent = badge === undefined ? 0 : m.small * 0.85;
+  const isTall = rect.height > m.pill;
+  const [badgeAt, textAt] = isTall
+    ? [
+        { x: rect.x, y: top(rect) + indent },
+        { x: rect.x, y: bottom(rect) - m.small * 0.7 },
+      ]
+    : [
+        { x: left(rect) + indent, y: rect.y },
+        { x: rect.x + indent, y: rect.y },
+      ];
   return [
-    pill(`${key} mask`, inflateRect(rect, -1), { paint: "paper" }),
-    ...(badge === undefined ? [] : numberBadge(`${key} badge`, { x: left(rect) + indent, y: rect.y }, badge, m)),
-    text(`${key} label`, { x: rect.x + indent, y: rect.y }, look.text ?? "", { ink: "bright", size: m.small }),
+    pill(`${key} mask`, inflateRect(isTall ? { ...rect, ...textAt, height: m.pill - 4 } : rect, -1), {
+      paint: "paper",
+    }),
+    ...(badge === undefined ? [] : numberBadge(`${key} badge`, badgeAt, badge, m)),
+    text(`${key} label`, textAt, look.text ?? "", { ink: "bright", size: m.small }),
   ];
 }
 
@@ -83,11 +95,17 @@ function labelShapes(
 function labelRectOf(journeys: readonly PastJourney[], isNumbered: boolean, canvas: Canvas): Rect | undefined {
   const [best] = journeys
     .flatMap(({ route, look, isOptional }) => {
-      const { width, height } = pillSize({ text: look.text, badge: isNumbered ? "" : undefined }, canvas.m);
-      const berths = (isOptional ? [1] : [1, 2]).map((spread) =>
-        findBerth(route, { width: width - canvas.m.padding, height: height - 4 }, canvas, { spread }),
-      );
-      return berths.find(({ hidesText, covers }) => !hidesText && (!isOptional || covers < COVER_MAX / 3)) ?? [];
+      const { m } = canvas;
+      const berthOf = (width: number, height: number) =>
+        (isOptional ? [1] : [1, 2])
+          .map((spread) => findBerth(route, { width: width - m.padding, height }, canvas, { spread }))
+          .find(({ hidesText, covers }) => !hidesText && (!isOptional || covers < COVER_MAX / 3));
+      const flat = berthOf(pillSize({ text: look.text, badge: isNumbered ? "" : undefined }, m).width, m.pill - 4);
+      const onCards = flat ? shareOnCards(flat.spot, canvas) : 1;
+      if (!m.favoursMessages || !isNumbered || onCards === 0) return flat ?? [];
+      // A label may fit between two cards once its number stands above it.
+      const tall = berthOf(pillSize({ text: look.text }, m).width - 4, m.small * 3);
+      return (tall && shareOnCards(tall.spot, canvas) < onCards ? tall : flat) ?? [];
     })
     .toSorted((a, b) => a.covers - b.covers);
   if (best) canvas.occupied.push({ rect: best.spot, cost: 2 });

@@ -24,6 +24,8 @@ interface RouteRequest {
   readonly clearance: number;
   /** A straight route should be at least this long. */
   readonly shortest: number;
+  /** Whether a route with two bends prefers to cross halfway between its ends, rather than beside its start. */
+  readonly crossesHalfway?: boolean;
 }
 
 /**
@@ -33,14 +35,14 @@ const known = new Map<number, Route>();
 const KNOWN_MAX = 2000;
 
 /** Returns a 53-bit hash of a request. */
-function hashOf({ from, to, obstacles, stage, clearance, shortest }: RouteRequest): number {
+function hashOf({ from, to, obstacles, stage, clearance, shortest, crossesHalfway }: RouteRequest): number {
   let low = 1;
   let high = 2;
   const add = (value: number): void => {
     low = Math.imul(low ^ (low >>> 15) ^ Math.round(value * 100), 0x9e3779b1);
     high = Math.imul(high ^ (high >>> 13) ^ low, 0x85ebca6b);
   };
-  for (const value of [stage.width, stage.height, clearance, shortest]) add(value);
+  for (const value of [stage.width, stage.height, clearance, shortest, crossesHalfway ? 1 : 0]) add(value);
   for (const { rect, cost } of [{ rect: from, cost: 0 }, { rect: to, cost: 0 }, ...obstacles]) {
     add(rect.x);
     add(rect.y);
@@ -56,7 +58,7 @@ export function findRoute(request: RouteRequest): Route {
   return getOrInsert(known, hashOf(request), () => searchRoute(request));
 }
 
-function searchRoute({ from, to, obstacles, stage, clearance, shortest }: RouteRequest): Route {
+function searchRoute({ from, to, obstacles, stage, clearance, shortest, crossesHalfway }: RouteRequest): Route {
   if (from === to) return loopBelow(from, clearance);
   const all = [...obstacles, { rect: from, cost: END_COST }, { rect: to, cost: END_COST }];
   const edges = Float64Array.from(
@@ -102,6 +104,11 @@ function searchRoute({ from, to, obstacles, stage, clearance, shortest }: RouteR
     const isWorthTrying = (lane: number, p: number, q: number, one: Point, other: Point): boolean =>
       least + 2 * Math.max(lane - Math.max(p, q), Math.min(p, q) - lane, 0) + crossingCost(one, other, edges) <
       best.cost;
+    if (crossesHalfway) {
+      const { x, y } = lerpPoint(a, b, 0.5);
+      if (start.at.x === a.x && end.at.x === b.x) consider([start.at, a, { x: a.x, y }, { x: b.x, y }, b, end.at], -1);
+      if (start.at.y === a.y && end.at.y === b.y) consider([start.at, a, { x, y: a.y }, { x, y: b.y }, b, end.at], -1);
+    }
     for (const x of [a.x, b.x, ...xs]) {
       const one = { x, y: a.y };
       const other = { x, y: b.y };

@@ -24,6 +24,7 @@ import {
 import { type Canvas, CELL_COST, type LineStyle, routeKey, TEXT_COST } from "./canvas";
 import type { Board, BoardMessage } from "./contract";
 import { clearShare } from "./crosses";
+import { present } from "./draw";
 import { type Metrics, zoomMetrics } from "./metrics";
 import { left, overlap, top } from "../../draw/rects";
 import { keepRight, pointOnRoute, type Route, routeUpTo } from "./router";
@@ -130,6 +131,13 @@ function blockedRoute({ from, to }: Packet<unknown>, traffic: Traffic): Route | 
   return route && routeUpTo(route, Math.min(2 * crossShare(from, to, route, traffic), 1));
 }
 
+/** Whether the board's arrow between two marks only shows that they are connected, and so cannot stand for a message. */
+const isBareLink = (from: string, to: string, { board, canvas }: Traffic): boolean =>
+  canvas.m.favoursMessages &&
+  present(board.arrows).some(
+    (arrow) => arrow.from === from && arrow.to === to && arrow.state === "context" && arrow.text === undefined,
+  );
+
 export function journeyOf(packet: Packet<unknown>, traffic: Traffic): Journey | undefined {
   const { canvas } = traffic;
   const { presenter, world } = traffic.source;
@@ -150,7 +158,10 @@ export function journeyOf(packet: Packet<unknown>, traffic: Traffic): Journey | 
   };
   const carriesValue = !own.quiet && ((own.from ?? packet.from) !== packet.from || own.icon !== undefined);
   const given = isOnLink ? blockedRoute(packet, traffic) : canvas.arrowRoutes.get(routeKey(from, to));
-  if (given) return { packet, look, isBlocked, hasArrow: !isBlocked, carriesValue, route: given };
+  if (given) {
+    const hasArrow = !isBlocked && !isBareLink(from, to, traffic);
+    return { packet, look, isBlocked, hasArrow, carriesValue, route: given };
+  }
   const style = own.route ?? routeStyleOf(canvas.subjects.get(from), canvas.subjects.get(to));
   const route = routeBetween(from, to, canvas, { style });
   // Messages that carry values stay on the centre line, unless two must pass each other. Others keep to the right.

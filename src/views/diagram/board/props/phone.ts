@@ -17,7 +17,10 @@ const WIDTH_MIN = 114;
 const ASPECT_MAX = 2.1;
 const TITLED_HEIGHT_MIN = 150;
 
-export function drawPhone(pen: Pen, mark: PhoneMark, area: Box): Box {
+/** A notice drops its detail rather than leave less than this height for its sign. */
+const SIGN_ROOM = { usual: 36, compact: 14 };
+
+export function drawPhone(pen: Pen, mark: PhoneMark, area: Box, isCompact: boolean): Box {
   const tallest = Math.min(area.height, area.width * ASPECT_MAX);
   const room = { ...area, y: area.y + (area.height - tallest) / 2, height: tallest };
   const { id, title = "", screen, status, button, click } = mark;
@@ -36,7 +39,7 @@ export function drawPhone(pen: Pen, mark: PhoneMark, area: Box): Box {
   if (isTitled) pen.text(`${id} title`, { x: middle, y: top - pen.size * 0.9 }, title, font);
   const foot = (status ?? button ?? click) === undefined ? 0 : pen.size * 1.8;
   const bar = { ...inner, y: inner.y + inner.height - foot, height: foot };
-  drawScreen(pen, id, screen, { ...inner, y: top, height: Math.max(bar.y - 2 - top, 1) });
+  drawScreen(pen, id, screen, { ...inner, y: top, height: Math.max(bar.y - 2 - top, 1) }, isCompact);
   pen.part(`${id} status`, bar);
   if (button !== undefined) {
     pen.box(`${id} button`, bar, foot / 2, "solid");
@@ -97,11 +100,11 @@ function drawStatus(pen: Pen, key: string, status: NonNullable<PhoneMark["status
   pen.text(key, { x, y }, text, font);
 }
 
-function drawScreen(pen: Pen, id: string, screen: Screen, room: Box): void {
+function drawScreen(pen: Pen, id: string, screen: Screen, room: Box, isCompact: boolean): void {
   if ("photos" in screen) drawPhotos(pen, id, screen.photos, room);
   else if ("folders" in screen) drawFolders(pen, id, screen.folders, room);
   else if ("messages" in screen) drawMessages(pen, id, screen.messages, room);
-  else drawNotice(pen, `${id} notice`, screen, room);
+  else drawNotice(pen, `${id} notice`, screen, room, isCompact ? SIGN_ROOM.compact : SIGN_ROOM.usual);
 }
 
 /** The first photo is large, and two others go below it if there is room. */
@@ -136,7 +139,7 @@ function drawMessages(pen: Pen, id: string, messages: readonly Notice[], room: B
     drawBubble(pen, `${id} message ${nth}`, message, { ...room, y: room.y + row * pitch + 1, height: pitch - 3 });
 }
 
-function drawNotice(pen: Pen, key: string, notice: Notice, room: Box): void {
+function drawNotice(pen: Pen, key: string, notice: Notice, room: Box, signRoom: number): void {
   const { text, detail = "", wrong } = notice;
   const within = room.width + 2;
   const rowsAt = (size: number) => pen.wrap(text, within, size, true);
@@ -144,7 +147,7 @@ function drawNotice(pen: Pen, key: string, notice: Notice, room: Box): void {
   const rows = rowsAt(size);
   const pitch = size * 1.2;
   const details = pen.wrap(detail, within, LEGIBLE_SIZE);
-  const extra = room.height - rows.length * pitch - details.length * 16 > 36 ? details : [];
+  const extra = room.height - rows.length * pitch - details.length * 16 > signRoom ? details : [];
   const words = rows.length * pitch + extra.length * 16;
   const sign = hasSign(notice) ? clamp(room.height - words - 8, 14, room.width * 0.5) : 0;
   const gap = clamp(room.height - words - sign, 0, sign * 0.2);

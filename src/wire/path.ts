@@ -4,6 +4,7 @@ import * as z from "zod/mini";
 import type { ExportedBrief } from "../reading/export/export-brief";
 import type { PathProgress } from "../reading/path/progress";
 import type { Recall } from "../reading/path/recall";
+import type { TalkEntry } from "../reading/path/talk";
 import { remarksSchema } from "./commentary";
 import { readingDepths } from "../reading/model/session";
 import type { RpcContract } from "./rpc";
@@ -35,6 +36,19 @@ const briefSchema = z.object({
   lists: z.readonly(z.array(z.object({ title: z.string(), items: z.readonly(z.array(briefItemSchema)) }))),
 }) satisfies z.ZodMiniType<ExportedBrief>;
 
+export const talkMinutesMax = 600;
+export const talkTitleMax = 200;
+
+/** Loose, so that changing an entry preserves what a later release has added to it. */
+const talkEntrySchema = z.looseObject({
+  isIncluded: z.optional(z.boolean()),
+  position: z.optional(z.number().check(z.gte(0))),
+  title: z.optional(z.string()),
+  run: z.optional(z.record(z.string(), z.unknown())),
+}) as z.ZodMiniType<TalkEntry>;
+
+const talkMinutes = z.optional(z.int().check(z.gte(1), z.lte(talkMinutesMax)));
+
 export const pathProgressSchema = z.object({
   at: z.optional(z.string()),
   worked: z.optional(z.string()),
@@ -49,6 +63,8 @@ export const pathProgressSchema = z.object({
   abstract: z.optional(z.string()),
   workedAt: z.optional(z.number()),
   readAt: z.optional(z.record(z.string(), z.number())),
+  talk: z.optional(z.record(z.string(), talkEntrySchema)),
+  talkMinutes,
 }) satisfies z.ZodMiniType<PathProgress>;
 
 export const progressChangeSchema = z.discriminatedUnion("field", [
@@ -62,6 +78,8 @@ export const progressChangeSchema = z.discriminatedUnion("field", [
   z.object({ field: z.literal("runs"), key: z.string(), value: z.optional(z.string()) }),
   z.object({ field: z.literal("notes"), key: z.string(), value: z.optional(z.string()) }),
   z.object({ field: z.literal("plans"), key: z.string(), value: z.optional(z.readonly(z.array(derivedStepSchema))) }),
+  z.object({ field: z.literal("talk"), key: z.string(), value: z.optional(talkEntrySchema) }),
+  z.object({ field: z.literal("talkMinutes"), value: talkMinutes }),
 ]) satisfies z.ZodMiniType<ProgressChange>;
 
 const recallSchema = z.custom<Recall>((value) => Array.isArray((value as Partial<Recall> | undefined)?.questions));

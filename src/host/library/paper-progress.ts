@@ -76,6 +76,8 @@ const pdfSlot = ({ uri }: SessionEntry, { id }: PaperOnPath): string => `${uri} 
 const paperOf = ({ entry, reading }: SessionReading): PaperOnPath | undefined =>
   scopeOf(entry).papers.find((paper) => paper.reading === reading);
 
+const hasTalk = (record: object): boolean => Object.keys(record).some((name) => name.startsWith("talk"));
+
 export class PaperProgress {
   readonly #stores: ProgressStores;
   /** The scopes that have been migrated. */
@@ -207,7 +209,8 @@ export class PaperProgress {
   #store(entry: SessionEntry, records: readonly ProgressRecord[]): Promise<unknown> {
     const { person, profile = person } = this.#stores;
     const writes = records.map(({ area, key, record }) => {
-      const isViewedOnly = entry.pdf?.isInMyPapers === false && area === "person" && !person.get(`idsrg.${key}`);
+      const isViewedOnly =
+        entry.pdf?.isInMyPapers === false && area === "person" && !person.get(`idsrg.${key}`) && !hasTalk(record);
       if (isViewedOnly) return profile.update(`${viewedPrefix}${key}`, record);
       return this.#stores[area].update(`idsrg.${key}`, record);
     });

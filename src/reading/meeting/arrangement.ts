@@ -1,39 +1,52 @@
-// The presenter's changes to a running order. They refer to stops by id, so they survive a new question or a new PDF.
+// Applies a talk to a running order, and edits it. A talk refers to stops by id, so it survives a new question or PDF.
+import { type Talk, withEntry } from "../path/talk";
 import type { Stop } from "./running-order";
 
-export interface Arrangement {
-  /** The order of the stops when one was last moved. */
-  readonly order: readonly string[];
-  readonly dropped: readonly string[];
-  /** The spare stops that have been added. */
-  readonly added: readonly string[];
+/** Whether the presenter has added a stop, or has accepted an order that has it. */
+export function isAccepted(talk: Talk, id: string): boolean {
+  const { isIncluded, position } = talk[id] ?? {};
+  return isIncluded ?? position !== undefined;
 }
 
-export const unarranged: Arrangement = { order: [], dropped: [], added: [] };
+export const acceptedIds = (talk: Talk): readonly string[] => Object.keys(talk).filter((id) => isAccepted(talk, id));
 
-/** A stop that is newer than the arrangement follows the stop before it in `stops`. The recap stays last. */
-export function arranged(stops: readonly Stop[], { order, dropped }: Arrangement): readonly Stop[] {
+/** A new title also replaces a personal stop's words in the recap, because it may have been chosen to hide them. */
+export function titled(stop: Stop, talk: Talk): Stop {
+  const title = talk[stop.id]?.title;
+  if (!title) return stop;
+  const question = stop.question && { ...stop.question, html: undefined };
+  return { ...stop, heading: title, ...(question && { question }), ...(stop.isPersonal && { text: title }) };
+}
+
+/** A stop without a position follows the stop before it in `stops`. The recap stays last. */
+export function arranged(stops: readonly Stop[], talk: Talk): readonly Stop[] {
+  const positionOf = ({ id }: Stop): number => talk[id]?.position ?? -1;
   const movable = stops.filter(({ kind }) => kind !== "recap");
-  const result = order.flatMap((id) => movable.find((stop) => stop.id === id) ?? []);
+  const result = movable
+    .filter((stop) => positionOf(stop) >= 0)
+    .toSorted((one, other) => positionOf(one) - positionOf(other));
   for (const [at, stop] of movable.entries())
     if (!result.includes(stop)) result.splice(result.findIndex((each) => each === movable[at - 1]) + 1, 0, stop);
-  return [...result.filter(({ id }) => !dropped.includes(id)), ...stops.filter(({ kind }) => kind === "recap")];
+  return [
+    ...result.filter(({ id }) => talk[id]?.isIncluded !== false),
+    ...stops.filter(({ kind }) => kind === "recap"),
+  ];
 }
 
-/** `stops` are those that are shown, in their current order. */
-export function withStopMoved(arrangement: Arrangement, stops: readonly Stop[], id: string, by: -1 | 1): Arrangement {
-  const ids = stops.flatMap((stop) => (stop.kind === "recap" ? [] : stop.id));
-  const at = ids.indexOf(id);
-  if (at < 0 || ids[at + by] === undefined) return arrangement;
-  return { ...arrangement, order: ids.toSpliced(at, 1).toSpliced(at + by, 0, id) };
+/** Records the order of the stops, which accepts each of them. */
+export const withOrder = (talk: Talk, stops: readonly Stop[]): Talk =>
+  stops
+    .filter(({ kind }) => kind !== "recap")
+    .reduce((result, { id }, position) => withEntry(result, id, { position }), talk);
+
+/** `stops` are those that are shown, in their current order, and `to` is an index into them. */
+export function withStopMoved(talk: Talk, stops: readonly Stop[], stop: Stop, to: number): Talk {
+  const at = stops.indexOf(stop);
+  if (at < 0 || (stops[to]?.kind ?? "recap") === "recap") return talk;
+  return withOrder(talk, stops.toSpliced(at, 1).toSpliced(to, 0, stop));
 }
 
-export const withStopDropped = (arrangement: Arrangement, id: string): Arrangement => ({
-  ...arrangement,
-  dropped: [...arrangement.dropped, id],
-});
+export const withStopsDropped = (talk: Talk, ids: readonly string[]): Talk =>
+  ids.reduce((result, id) => withEntry(result, id, { isIncluded: false }), talk);
 
-export const withStopAdded = ({ order, dropped, added }: Arrangement, id: string): Arrangement =>
-  dropped.includes(id)
-    ? { order, added, dropped: dropped.filter((each) => each !== id) }
-    : { order, dropped, added: [...added, id] };
+export const withStopAdded = (talk: Talk, id: string): Talk => withEntry(talk, id, { isIncluded: true });

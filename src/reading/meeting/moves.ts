@@ -9,6 +9,8 @@ export interface Position {
   readonly step: number;
   /** 1-based: the close-up of a tall figure that is shown. 0 or absent for the whole figure. */
   readonly closeUp?: number;
+  /** 0-based: the page of the stop's words that is shown. */
+  readonly page?: number | undefined;
   readonly detour?: Detour | undefined;
 }
 
@@ -21,21 +23,24 @@ export function stageAt(stop: Stop, charts: readonly string[], { step, closeUp =
   return { view, spot: spot && (detour || !spot.isPartial) ? (closeUpsOf(spot)[closeUp - 1] ?? spot) : undefined };
 }
 
-/** Returns undefined if the stop has nothing more to show. */
+/** Returns undefined if the stop has nothing more to show. `pageCount` counts the pages of the words on screen. */
 export function stepForward(
   stop: Stop,
   charts: readonly string[],
   position: Position,
+  pageCount = 1,
 ): { readonly label: string; readonly to: Position } | undefined {
-  const { step, closeUp = 0, detour } = position;
+  const { step, closeUp = 0, page = 0, detour } = position;
+  if (!detour && page + 1 < pageCount) return { label: "More", to: { step, page: page + 1 } };
   const { spot, view } = stageAt(stop, charts, { step, detour });
   if (spot && (detour || !view.isRevealed) && closeUp < closeUpsOf(spot).length)
     return { label: closeUp === 0 ? "Look closer" : "Further down", to: { step, detour, closeUp: closeUp + 1 } };
   if (detour?.spot && detour.run) return { label: "Run it", to: { step, detour: { ...detour, spot: undefined } } };
   const next = viewsOf(stop, charts)[step + 1];
   if (!next) return undefined;
-  const hasAnswer = Boolean(stop.question?.answerHtml ?? stop.question?.hands);
-  const label = next.isRevealed && hasAnswer ? "Reveal" : view.shows === "run" ? "Play the rest" : "Run it";
+  const hasAnswer = Boolean(stop.answer ?? stop.question?.answerHtml ?? stop.question?.hands);
+  const playLabel = stop.kind === "own" ? "Play it" : "Play the rest";
+  const label = next.isRevealed && hasAnswer ? "Reveal" : view.shows === "run" ? playLabel : "Run it";
   return { label: next.without ? "Break the rule" : label, to: { step: step + 1, detour: undefined, closeUp: 0 } };
 }
 
@@ -62,8 +67,9 @@ export function stopAfter(
 }
 
 /** Returns undefined at the start of a stop. */
-export function stepBack({ step, closeUp = 0, detour }: Position): Position | undefined {
+export function stepBack({ step, closeUp = 0, page = 0, detour }: Position): Position | undefined {
   if (detour) return { step, detour: undefined, closeUp: 0 };
+  if (page > 0) return { step, page: page - 1 };
   if (closeUp > 0) return { step, closeUp: closeUp - 1 };
   return step > 0 ? { step: step - 1 } : undefined;
 }

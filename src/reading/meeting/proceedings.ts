@@ -8,6 +8,8 @@ export interface Proceedings {
   readonly shown: readonly string[];
   /** Whether any minutes have been typed. Until then, the meeting may be a rehearsal, and must change no file. */
   readonly isMinuted: boolean;
+  /** Set until the presenter begins. Only then is the screen assumed to be shared. */
+  readonly isPreparing?: boolean | undefined;
 }
 
 export const hasConclusion = (minutes: string): boolean =>

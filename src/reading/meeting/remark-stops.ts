@@ -1,13 +1,13 @@
 // Turns a paper's remarks into stops. The room sees the question beside its passage, then the answer beside its
 // picture, and then what each of its switches breaks.
-import { hashText } from "../hash";
+import { draftLabel } from "../model/draft-mark";
 import { type QuestionRun, runOfScene } from "../model/scene";
+import { remarkStopId } from "../path/talk";
 import { locateRemarks } from "../remarks/locate-remarks";
-import { quotationOf, type Remark } from "../remarks/remark";
+import { movesPicture, quotationOf, type Remark } from "../remarks/remark";
 import { splitWords } from "../words";
 import { type AgendaQuestion, unlinked } from "./agenda";
 import { placeSpot, type ReadPaper, type Spot, spanSpot } from "./spots";
-import { paperStopId } from "./stop-topics";
 
 interface RemarkStop extends Readonly<Record<"id" | "text" | "label" | "heading", string>> {
   readonly kind: "guide";
@@ -16,13 +16,25 @@ interface RemarkStop extends Readonly<Record<"id" | "text" | "label" | "heading"
   readonly passageSpot: Spot | undefined;
   readonly run: QuestionRun | undefined;
   readonly remark: Remark;
+  readonly isPersonal?: true;
+}
+
+interface RemarkMaterial {
+  readonly reading: string;
+  readonly paper: ReadPaper | undefined;
+  readonly hasPersonalRemarks?: boolean;
+}
+
+/** A drafted remark often has no picture but its worked example. */
+function exampleHtml(remark: Remark): string {
+  const steps = remark.isDraft && !movesPicture(remark) ? remark.walkthrough : [];
+  return steps.length === 0 ? "" : `<ol>${steps.map(({ html }) => `<li>${unlinked(html)}</li>`).join("")}</ol>`;
 }
 
 /** Returns a stop for each public remark, in the order written. */
 export function remarkStops(
   remarks: readonly Remark[],
-  reading: string,
-  paper: ReadPaper | undefined,
+  { reading, paper, hasPersonalRemarks }: RemarkMaterial,
 ): readonly RemarkStop[] {
   const shown = remarks.filter(({ isPrivate }) => !isPrivate);
   const located = paper ? locateRemarks({ remarks: shown }, paper.passages) : [];
@@ -33,9 +45,9 @@ export function remarkStops(
     const passageSpot = paper && span && spanSpot(paper, span);
     const spot = figure ?? passageSpot;
     const question = {
-      id: paperStopId(reading, `remark ${hashText(remark.id)}`),
+      id: remarkStopId(reading, remark.id),
       text: scene.headline,
-      answerHtml: paragraphs.map((html) => `<p>${unlinked(html)}</p>`).join(""),
+      answerHtml: paragraphs.map((html) => `<p>${unlinked(html)}</p>`).join("") + exampleHtml(remark),
       passage: spot ? undefined : quotationOf(fragments),
       ...(remark.isDraft && { isDraft: remark.isDraft }),
     };
@@ -52,6 +64,7 @@ export function remarkStops(
       passageSpot,
       run: runOfScene(scene),
       remark,
+      ...(hasPersonalRemarks && { isPersonal: true, text: `${text} (${draftLabel.toLowerCase()})` }),
     };
   });
 }
@@ -73,9 +86,15 @@ export function repeatsQuestion({ scene }: Remark, questions: readonly { readonl
   );
 }
 
-/** A switch gives the room the most to do, followed by a picture. A walkthrough marks a hard passage. */
-const rankOf = ({ scene, walkthrough }: Remark): number =>
-  4 * Number(scene.switches.length > 0) + 2 * Number(scene.cue.kind !== "title") + Number(walkthrough.length > 0);
+/**
+ * A switch gives the room the most to do, followed by a picture. A walkthrough marks a hard passage. A drafted remark's
+ * picture is usually just a figure of the paper, so its run counts for more.
+ */
+const rankOf = ({ scene: { switches, cue }, walkthrough, isDraft }: Remark): number =>
+  4 * Number(switches.length > 0) +
+  2 * Number(cue.kind !== "title") +
+  2 * Number(isDraft === true && cue.kind === "run") +
+  Number(walkthrough.length > 0);
 
 /** Returns the `count` best public remarks, in order. Among equals, it prefers the first of each section. */
 export function bestRemarks(all: readonly Remark[], count: number): readonly Remark[] {

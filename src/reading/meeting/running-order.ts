@@ -1,6 +1,8 @@
 // Turns an agenda and a PDF into the *stops* of a meeting. Each stop has a heading, under which its minutes are filed,
 // and may have a spot in the paper and a run to show.
 import { isFromMember } from "../model/point-header";
+import { uniqueBy } from "../../base/maps";
+import { clamp } from "../../base/numbers";
 import { ellipsise } from "../../base/text";
 import { sectionNamedIn } from "../articles/heading-places";
 import { firstLook, type PaperFigure } from "../papers/first-look";
@@ -10,9 +12,12 @@ import { sentencesOf } from "../papers/prose";
 import { canonicalFloatName } from "../papers/reference";
 import { isEvaluation } from "../papers/suggested-plan";
 import { askedOf } from "../path/steps";
+import { paperStopId } from "../path/talk";
+import type { SavedAnswer } from "../model/asked-question";
+import type { Drafted } from "../model/draft-mark";
 import { type Brief, doubtLabel, type Remark } from "../remarks/remark";
 import { bestRemarks, remarkStops, repeatsQuestion } from "./remark-stops";
-import { type QuestionRun, runOfScene, type Switch } from "../model/scene";
+import { type Casts, type QuestionRun, runOfScene, type Switch } from "../model/scene";
 import type { LabReference } from "../model/session";
 import { type Agenda, type AgendaGuide, type AgendaQuestion, unlinked } from "./agenda";
 import { guidedFigures, highlightsOf, isUncaptioned, leadInTo, mainSections } from "./highlights";
@@ -30,13 +35,16 @@ import {
   type Spot,
   spotsQuotedIn,
 } from "./spots";
-import { fixedTopics, paperStopId } from "./stop-topics";
+import { fixedTopics } from "./stop-topics";
 import { placeNamedIn } from "./typed-line";
 import { findListings } from "./listings";
 import { unfenceCode } from "../markdown/code-quotation";
 
-export interface Stop extends MinutedQuestion {
-  readonly kind: "standard" | "paper" | "member" | "guide" | "recap";
+export interface Stop extends MinutedQuestion, Drafted {
+  /** An "own" stop is one of the presenter's notes, answers or runs. */
+  readonly kind: "standard" | "paper" | "member" | "guide" | "own" | "recap";
+  /** Set if it has the words of the presenter's notes or commentary, which the group has not seen. */
+  readonly isPersonal?: true;
   /** For example, "Figure 3" or "Mei asks". */
   readonly label: string;
   readonly heading: string;
@@ -48,6 +56,15 @@ export interface Stop extends MinutedQuestion {
   readonly remark?: Remark;
   /** A remark's passage, which may be pages away from the figure that is its `spot`. */
   readonly passageSpot?: Spot | undefined;
+  /** Words that are shown at once. */
+  readonly wordsHtml?: string | undefined;
+  /** A model's answer to the presenter's question, and the rule that it chose to switch off. */
+  readonly answer?: SavedAnswer | undefined;
+  readonly rule?: Switch | undefined;
+  /** The names with which the presenter saw their run. */
+  readonly casts?: Casts | undefined;
+  /** Set on a figure that was chosen because the presenter asked about it. */
+  readonly isAskedAbout?: true;
 }
 
 export interface Material extends Pick<Agenda, "leftOver" | "noun" | "simulation"> {
@@ -58,7 +75,13 @@ export interface Material extends Pick<Agenda, "leftOver" | "noun" | "simulation
   readonly guide?: AgendaGuide | undefined;
   readonly remarks?: readonly Remark[];
   readonly brief?: Brief;
-  /** The ids of the spare stops that the presenter has added. */
+  /** Whether the remarks and the brief are the presenter's commentary. */
+  readonly hasPersonalRemarks?: boolean;
+  /** The names of the figures that the presenter has asked about. */
+  readonly askedFigures?: readonly string[];
+  /** The presenter's notes, answers and runs that are in their talk. */
+  readonly own?: readonly Stop[];
+  /** The ids of the stops that the presenter has added or accepted, which stay even if they would not be chosen. */
   readonly added?: readonly string[];
   /** The runs that reproduce the paper's figures. */
   readonly runs: readonly { readonly place: string; readonly target: LabReference }[];
@@ -180,12 +203,12 @@ function paperStops(material: Material, paper: ReadPaper, hasGuide: boolean): re
 
 /** Returns what no stop shows: the switches, then the figures and listings, and then the other remarks. */
 export function spareStops(
-  material: Pick<Material, "reading" | "runs" | "paper" | "remarks">,
+  material: Pick<Material, "reading" | "runs" | "paper" | "remarks" | "hasPersonalRemarks">,
   stops: readonly Stop[],
 ): readonly Stop[] {
   const { paper } = material;
   const isUnused = ({ id }: Stop): boolean => !stops.some((stop) => stop.id === id);
-  const remarks = remarkStops(material.remarks ?? [], material.reading, paper).filter(isUnused);
+  const remarks = remarkStops(material.remarks ?? [], material).filter(isUnused);
   const switches = remarks.filter(({ remark }) => remark.scene.switches.length > 0);
   const others = remarks.filter((stop) => !switches.includes(stop) && !stop.remark.isUntitled);
   if (!paper) return [...switches, ...others];
@@ -326,19 +349,36 @@ function mainFigures(stops: readonly Stop[]): readonly Stop[] {
   return [false, true].flatMap((isEvidence) => stops.find(({ spot }) => spot?.figure?.isEvidence === isEvidence) ?? []);
 }
 
-/** Keeps the last question, and the one before it if the brief's reasons to doubt can answer it. */
-function closingBesideRemarks(closing: readonly Stop[], brief: Brief | undefined): readonly Stop[] {
-  const doubt = brief?.paragraphs.find((html) => html.startsWith(`<strong>${doubtLabel}`));
-  const [asking, last] = [closing.at(-2), closing.slice(-1)];
-  if (!brief || brief.isPrivate || doubt === undefined || !asking) return last;
-  const { id, text } = asking;
-  const question = {
-    id,
-    text,
-    answerHtml: `<p>${unlinked(doubt)}</p>`,
-    ...(brief.isDraft && { isDraft: brief.isDraft }),
+const askedFiguresMax = 4;
+
+function askedFigureStops(material: Material): readonly Stop[] {
+  const { paper, askedFigures = [] } = material;
+  return askedFigures.slice(0, askedFiguresMax).flatMap((name): Stop | [] => {
+    const figure = paper && placeSpot(paper, name)?.figure;
+    return figure ? { ...figureStop(material, paper, figure), isAskedAbout: true } : [];
+  });
+}
+
+/** Returns the stop that opens with the brief, and the question on the evidence with the brief's doubts as its answer. */
+function briefStops({ brief, hasPersonalRemarks }: Material, evidence: Stop | undefined): Partial<Record<"summary" | "doubts", Stop>> {
+  if (!brief || brief.isPrivate) return {};
+  const draft = brief.isDraft && { isDraft: brief.isDraft };
+  const personal = hasPersonalRemarks && ({ isPersonal: true } as const);
+  const doubt = brief.paragraphs.find((html) => html.startsWith(`<strong>${doubtLabel}`));
+  const htmlOf = (paragraphs: readonly string[]): string => paragraphs.map((html) => `<p>${unlinked(html)}</p>`).join("");
+  const wordsHtml = htmlOf(brief.paragraphs.filter((html) => html !== doubt));
+  const summary = { ...standardStop(fixedTopics.brief, "To begin"), wordsHtml, ...draft, ...personal };
+  const question = evidence && doubt && { id: evidence.id, text: evidence.text, answerHtml: htmlOf([doubt]), ...draft };
+  return {
+    ...(wordsHtml !== "" && { summary }),
+    ...(question && { doubts: { ...evidence, label: doubtLabel, question, ...personal } }),
   };
-  return [{ ...asking, question }, ...last];
+}
+
+/** A personal commentary has not been chosen for a room, so its plain remarks only make up the minimum. */
+function remarkCount({ hasPersonalRemarks }: Material, candidates: readonly Remark[], countMax: number): number {
+  const pictured = candidates.filter(({ scene, isPrivate }) => scene.cue.kind !== "title" && !isPrivate);
+  return hasPersonalRemarks ? clamp(pictured.length, remarkStopsMin, countMax) : countMax;
 }
 
 const linesPerPageMax = 1e6;
@@ -370,31 +410,42 @@ export function runningOrder(material: Material): readonly Stop[] {
     stops.toSorted((one, other) => positionOf(one, paper) - positionOf(other, paper));
   const hasAnswers = guide.some(({ question }) => question?.answerHtml);
   const candidates = (material.remarks ?? []).filter((remark) => !repeatsQuestion(remark, guide));
-  const best = bestRemarks(candidates, remarkStopsMax[hasAnswers ? "guided" : "unguided"]);
-  const remarks = remarkStops(best, material.reading, paper);
+  const count = remarkCount(material, candidates, remarkStopsMax[hasAnswers ? "guided" : "unguided"]);
+  const remarks = remarkStops(bestRemarks(candidates, count), material);
   const isAnnotated = remarks.length >= remarkStopsMin;
-  const inPaper = paper ? paperStops(material, paper, hasAnswers) : [];
-  const chosen: readonly Stop[] = [...remarks, ...(isAnnotated && !hasAnswers ? mainFigures(inPaper) : inPaper)];
-  const added = material.added?.length
-    ? spareStops(material, chosen).filter(({ id }) => material.added?.includes(id))
-    : [];
-  // A question about a figure takes the figure's place.
-  const unasked = [...chosen, ...added].filter(
-    ({ spot, remark }) =>
-      remark || !spot?.figure || ![...members, ...guide, ...remarks].some((stop) => stop.spot?.figure === spot.figure),
+  const asked = askedFigureStops(material);
+  const inPaper = [...asked, ...(paper ? paperStops(material, paper, hasAnswers) : [])];
+  const figures = isAnnotated && !hasAnswers ? [...asked, ...mainFigures(inPaper)] : inPaper;
+  const { noun, own = [], added: addedIds = [] } = material;
+  const isAdded = ({ id }: Stop): boolean => addedIds.includes(id);
+  const added = addedIds.length > 0 ? spareStops(material, []).filter(isAdded) : [];
+  // A question about a figure takes the place of a suggested stop for that figure.
+  const unasked = uniqueBy<Stop>([...remarks, ...figures, ...added, ...own], ({ id }) => id).filter(
+    (stop) =>
+      stop.kind !== "paper" ||
+      !stop.spot?.figure ||
+      isAdded(stop) ||
+      ![...members, ...guide, ...remarks, ...own].some(({ spot }) => spot?.figure === stop.spot?.figure),
   );
-  const { noun } = material;
   const { opening, idea, closing } = noun === "chapter" ? chapterStops(material) : standardStops(material);
+  const { summary, doubts } = briefStops(material, closing.at(-2));
+  // The standard questions only fill the gaps that the brief and the remarks leave.
+  const isCovered = isAnnotated || summary !== undefined;
+  const ending = [
+    ...(isCovered ? [] : closing.slice(0, -2)),
+    ...(doubts ? [doubts] : isAnnotated ? [] : closing.slice(-2, -1)),
+    ...closing.slice(-1),
+  ];
   const order = [
     ...(material.leftOver ? [leftOverStop(material.leftOver.title)] : []),
-    material.guide?.design ? designStop(material.guide.design) : opening,
+    material.guide?.design ? designStop(material.guide.design) : (summary ?? opening),
     // Without a guide, a paper's figures are only a guess, so what the members have asked comes first.
     ...(hasAnswers || noun === "chapter"
       ? inPaperOrder([...unasked, ...members])
-      : [...inPaperOrder(members), ...(isAnnotated ? [] : idea), ...inPaperOrder(unasked)]),
+      : [...inPaperOrder(members), ...(isCovered ? [] : idea), ...inPaperOrder(unasked)]),
     ...(material.simulation ? [simulationStop(material.simulation)] : []),
     ...guide,
-    ...(hasAnswers ? [] : isAnnotated ? closingBesideRemarks(closing, material.brief) : closing),
+    ...(hasAnswers ? [] : ending),
   ];
   for (const stop of questions.filter((each) => !prepared.includes(each))) {
     const origin = order.find(({ id }) => id === originOf(stop));
@@ -416,15 +467,16 @@ export interface View {
 }
 
 /** `charts` lists the simulations that have no set-up to wait at. */
-export function viewsOf({ id, question, spot, run, design, remark }: Stop, charts: readonly string[]): readonly View[] {
-  if (design ?? id === fixedTopics.simulation.id) return [{ shows: run ? "run" : "subject", isRevealed: true }];
+export function viewsOf(stop: Stop, charts: readonly string[]): readonly View[] {
+  const { id, kind, question, spot, run, design, remark, answer, rule, wordsHtml } = stop;
   const subject = { shows: "subject", isRevealed: false } as const;
-  if (remark)
-    return [
-      subject,
-      { shows: run ? "run" : "subject", isRevealed: true },
-      ...remark.scene.switches.map((without): View => ({ shows: "run", isRevealed: true, without })),
-    ];
+  const revealed = { shows: run ? "run" : "subject", isRevealed: true } as const;
+  if (design || wordsHtml !== undefined || id === fixedTopics.simulation.id) return [revealed];
+  if (remark ?? answer) {
+    const switches = remark?.scene.switches ?? (rule ? [rule] : []);
+    return [subject, revealed, ...switches.map((without): View => ({ shows: "run", isRevealed: true, without }))];
+  }
+  if (kind === "own" && run) return run.waits ? [{ shows: "run", isRevealed: false }, revealed] : [revealed];
   if (!run) return (question?.answerHtml ?? question?.hands) ? [subject, { ...subject, isRevealed: true }] : [subject];
   // The run of a written answer would give it away. Any other run can wait at its set-up.
   const hasSetUp = question?.answerHtml === undefined && !charts.includes(run.target.lab);

@@ -7,6 +7,7 @@ const topic = (id: string, text: string): MinutedQuestion => ({ id: `meeting.${i
 export const fixedTopics = {
   leftOver: topic("left-over", "Left over from last time"),
   design: topic("design", "The design in two minutes"),
+  brief: topic("brief", "The paper in brief"),
   problem: topic("problem", standardQuestions[0]),
   idea: topic("idea", standardQuestions[1]),
   assumptions: topic("assumptions", "What does it assume, and what happens when an assumption fails?"),
@@ -19,9 +20,5 @@ export const fixedTopics = {
   general: topic("general", "General discussion"),
 } as const;
 
-/** `label` names a place in the paper, such as "Figure 3" or "§4". */
-export const paperStopId = (reading: string, label: string): string =>
-  `paper.${reading}.${label}`
-    .toLowerCase()
-    .replace("§", "section-")
-    .replaceAll(/[^\w.]+/g, "-");
+/** Heads the minutes of a personal stop. Its words were added for the room, whereas minutes may be published. */
+export const personalHeading = "A point from the presenter’s talk";

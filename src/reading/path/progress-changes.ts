@@ -2,8 +2,8 @@
 // undo those of another window.
 import type { PathProgress } from "./progress";
 
-type ValueField = "at" | "worked" | "isOpen" | "chosen" | "vocabulary" | "abstract" | "workedAt";
-type MapField = "choices" | "runs" | "notes" | "plans" | "readAt";
+type ValueField = "at" | "worked" | "isOpen" | "chosen" | "vocabulary" | "abstract" | "workedAt" | "talkMinutes";
+type MapField = "choices" | "runs" | "notes" | "plans" | "readAt" | "talk";
 
 /** Sets a field, or its entry for the step or reading `key`. Without a value, removes it. */
 export type ProgressChange =
@@ -38,6 +38,8 @@ export function progressEntries(progress: PathProgress): readonly ProgressChange
     notes: mapEntries("notes", progress.notes),
     plans: mapEntries("plans", progress.plans),
     readAt: mapEntries("readAt", progress.readAt),
+    talk: mapEntries("talk", progress.talk),
+    talkMinutes: [{ field: "talkMinutes", value: progress.talkMinutes }],
   };
   return Object.values(byField).flatMap((entries) => entries.filter(({ value }) => value !== undefined));
 }
@@ -62,6 +64,7 @@ export function applyProgressChange(progress: PathProgress, { field, key, value 
     case "vocabulary":
     case "abstract":
     case "workedAt":
+    case "talkMinutes":
       return { ...progress, [field]: value };
     case "done": {
       const others = progress.done.filter((each) => each !== key);
@@ -71,7 +74,8 @@ export function applyProgressChange(progress: PathProgress, { field, key, value 
     case "runs":
     case "notes":
     case "plans":
-    case "readAt": {
+    case "readAt":
+    case "talk": {
       const { [key]: _, ...others } = progress[field] ?? {};
       return { ...progress, [field]: value === undefined ? others : { ...others, [key]: value } };
     }

@@ -2,6 +2,7 @@
 // holds its entries with the reading id left out.
 import type { ProgressChange } from "./progress-changes";
 import { checkSuffixOf } from "./standard-checks";
+import { paperStopPrefix } from "./talk";
 
 /** How the ids of a session's steps refer to one of its papers. */
 export interface StepNaming {
@@ -49,6 +50,7 @@ export function concernsPaper({ papers }: ProgressScope, paper: PaperOnPath, cha
       return papers.length === 1;
     case "vocabulary":
     case "abstract":
+    case "talkMinutes":
       return paper === papers[0];
     case "at":
       return change.value === undefined || papers.length === 1 || paper === ownersOf(change.value)[0];
@@ -60,6 +62,8 @@ export function concernsPaper({ papers }: ProgressScope, paper: PaperOnPath, cha
     case "plans":
     case "readAt":
       return paper.reading === change.key;
+    case "talk":
+      return change.key.startsWith(paperStopPrefix(paper.reading)) || !/^paper[./]/.test(change.key);
   }
 }
 
@@ -80,5 +84,10 @@ export function stepInReading(step: string, from: StepNaming, to: StepNaming): s
 export function changeInReading(change: ProgressChange, from: StepNaming, to: StepNaming): ProgressChange {
   if (change.field === "at") return { ...change, value: change.value && stepInReading(change.value, from, to) };
   if (change.field === "plans" || change.field === "readAt") return { ...change, key: to.reading };
+  if (change.field === "talk") {
+    const prefix = paperStopPrefix(from.reading);
+    const { key } = change;
+    return key.startsWith(prefix) ? { ...change, key: paperStopPrefix(to.reading) + key.slice(prefix.length) } : change;
+  }
   return change.key === undefined ? change : { ...change, key: stepInReading(change.key, from, to) };
 }

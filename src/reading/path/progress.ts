@@ -2,6 +2,7 @@
 import { sum } from "../../base/numbers";
 import type { StepOutline } from "./path";
 import { type DerivedPlans, discussStep, guideStep, isInGuide, readyStep } from "./steps";
+import type { Talk } from "./talk";
 
 export interface PathProgress {
   /** The id of the step to return to; absent until the path has been started. */
@@ -34,6 +35,9 @@ export interface PathProgress {
   readonly workedAt?: number | undefined;
   /** By reading id: when they last did so in that paper. */
   readonly readAt?: Readonly<Record<string, number>> | undefined;
+  readonly talk?: Talk | undefined;
+  /** The length that the presenter has given their talk, in place of the meeting's. */
+  readonly talkMinutes?: number | undefined;
 }
 
 export const pathNotStarted: PathProgress = { isOpen: false, done: [] };

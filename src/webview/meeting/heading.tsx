@@ -2,6 +2,8 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import { formatCount } from "../../base/text";
+import type { Stop } from "../../reading/meeting/running-order";
+import { literalText } from "../../reading/model/asked-question";
 import { draftLabel } from "../../reading/model/draft-mark";
 import { Icon } from "../../views/icon";
 import { Button } from "../ui/button";
@@ -15,14 +17,20 @@ interface HeadingProps {
   readonly children: ComponentChildren;
 }
 
+/** Says which of a stop's words a model wrote. */
+function authorshipOf({ answer, question, design, isDraft }: Stop): string | undefined {
+  if (answer) return `Answer by ${literalText(answer.model)} (a language model)`;
+  return (isDraft ?? (question ?? design)?.isDraft) ? draftLabel : undefined;
+}
+
 export function Heading({ meeting, length = 0, isSmall = false, children }: HeadingProps): JSX.Element {
-  const { agenda, stop, stops, at, progress, isOverview, logo, startedAt, source } = meeting;
+  const { agenda, stop, stops, at, progress, isOverview, logo, startedAt, source, isPreparing } = meeting;
   const [, setTick] = useState(0);
   useEffect(() => {
     const timer = setInterval(() => setTick((tick) => tick + 1), 5000);
     return () => clearInterval(timer);
   }, []);
-  const left = agenda.lengthMinutes - Math.floor((Date.now() - startedAt) / 60_000);
+  const left = meeting.lengthMinutes - Math.floor((Date.now() - startedAt) / 60_000);
   const ahead = stops.slice(at + 1).map(({ id }) => id);
   const waiting = isOverview ? 0 : meeting.recap().open.filter(({ id }) => ahead.includes(id)).length;
   const { detour } = progress;
@@ -33,11 +41,12 @@ export function Heading({ meeting, length = 0, isSmall = false, children }: Head
   const original = source.isArticle || (isOverview && source.file.kind === "missing") ? source.original : undefined;
   const place = detour
     ? [detour.label, detour.spot?.where]
-    : [stop.question && stop.spot?.figure?.name, !isInLabel && where.replace(`${stop.label}, `, "")];
+    : [(stop.question ?? stop.kind === "own") && stop.spot?.figure?.name, !isInLabel && where.replace(`${stop.label}, `, "")];
   const progressNote = !["missing", "locked"].includes(source.file.kind) && !source.paper && "opening the paper…";
-  const draftNote = !detour && (stop.question ?? stop.design)?.isDraft && draftLabel;
+  const draftNote = !detour && authorshipOf(stop);
+  const canClose = isPreparing && !meeting.isOnWebsite;
   const [label, ...details] = isOverview
-    ? [agenda.group || "Meeting", agenda.day]
+    ? [agenda.group || "Meeting", agenda.day, isPreparing && "preparing, and saved as you go"]
     : [stop.label, stop.kind === "recap" && !detour ? agenda.title : "", ...place, draftNote, progressNote];
   return (
     <header class={isSmall || length > 200 ? "small" : length > 105 ? "long" : undefined}>
@@ -56,15 +65,27 @@ export function Heading({ meeting, length = 0, isSmall = false, children }: Head
           Open the original
         </Button>
       )}
-      {(isOverview || stop.kind === "recap") && (
+      {isOverview && canClose && (
+        <Button variant="link" onClick={meeting.close}>
+          Back to reading
+        </Button>
+      )}
+      {(isOverview ? !canClose : stop.kind === "recap") && (
         <Button variant="link" onClick={meeting.leave}>
           Stop leading
         </Button>
       )}
-      <button type="button" title="Restart the clock" onClick={meeting.restartClock}>
-        <Icon name="clock" /> {left < 0 ? `${-left} min over` : `${left} min left`}
-        {waiting > 0 && ` · ${formatCount(waiting, "question")} waiting`}
-      </button>
+      {!isPreparing && (
+        <button type="button" title="Restart the clock" onClick={meeting.restartClock}>
+          <Icon name="clock" /> {left < 0 ? `${-left} min over` : `${left} min left`}
+          {waiting > 0 && ` · ${formatCount(waiting, "question")} waiting`}
+        </button>
+      )}
+      {isPreparing && !isOverview && (
+        <Button variant="link" title="Fills the screen, and starts the clock" onClick={meeting.beginHere}>
+          Preview · Begin from here
+        </Button>
+      )}
       <h1 aria-live="polite">{children}</h1>
     </header>
   );

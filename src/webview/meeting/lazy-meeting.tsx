@@ -17,10 +17,12 @@ export function LazyMeeting(
     view: await loadMeeting(),
     actions: { ...props.actions, ...(await props.actions.openMinutes()) },
   }));
+  const { isPreparing = false } = props.proceedings;
   useLayoutEffect(() => {
+    if (isPreparing) return undefined;
     props.actions.fillWindow(true);
     return () => props.actions.fillWindow(false);
-  }, []);
+  }, [isPreparing]);
   if (error === undefined) return loaded ? <loaded.view.MeetingScreen {...props} actions={loaded.actions} /> : null;
   return (
     <div class="meeting">

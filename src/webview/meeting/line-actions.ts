@@ -44,7 +44,7 @@ export function bottomLineOf(meeting: Meeting) {
   const enter = (): { readonly hint: string; readonly act?: () => void } => {
     switch (typed.kind) {
       case "empty":
-        return isOverview ? { hint: "", act: meeting.forward.act } : { hint: "" };
+        return isOverview ? { hint: "", act: () => meeting.open(stop.id) } : { hint: "" };
       case "note":
         return { hint: draft.text === "" ? "back to the minutes" : "add to my notes", act: addToNotes };
       case "minutes":

@@ -1,12 +1,15 @@
 // What the meeting view's components get from their page.
 import type { Agenda, AgendaQuestion } from "../../reading/meeting/agenda";
-import type { Arrangement } from "../../reading/meeting/arrangement";
 import type { MinutedQuestion, MinutesEntry } from "../../reading/minutes/minutes";
 import type { Proceedings } from "../../reading/meeting/proceedings";
 import type { NewQuestion } from "../../reading/meeting/question-files";
 import type { Material } from "../../reading/meeting/running-order";
 import type { GuideCasts } from "../../reading/model/scene";
 import type { Path } from "../../reading/path/path";
+import type { Talk } from "../../reading/path/talk";
+import type { Remarks } from "../../reading/remarks/remark";
+import type { Note } from "../../wire/note";
+import type { LabTarget } from "../../wire/run";
 import type { DraftStore } from "../../wire/drafts/draft-store";
 import type { meetingEditorContract } from "../../wire/meeting";
 import type { RpcParams } from "../../wire/rpc";
@@ -20,15 +23,24 @@ export interface ScreenProps extends Pick<Material, "askedAt"> {
   readonly season: string;
   /** The questions that members have shared as notes, which `agenda` lacks. */
   readonly shared: readonly AgendaQuestion[];
-  readonly arrangement: Arrangement;
+  readonly talk: Talk;
+  readonly lengthMinutes: number;
+  /** All the page's notes, of which a meeting shows only those in the talk. */
+  readonly notes: readonly Note[];
+  /** False until the host has sent the notes and the talk. */
+  readonly hasNotesLoaded: boolean;
+  /** The runs in which the presenter has made moves. */
+  readonly playedRuns: readonly { readonly title: string; readonly target: LabTarget }[];
   readonly proceedings: Proceedings;
   /** The id of the current stop. Empty until the meeting has begun. */
   readonly point: string;
   /** The URL of the group's logo. */
   readonly logo: string | undefined;
   readonly startedAt: number;
-  readonly guides: GuideCasts & Pick<Path, "readings">;
+  readonly guides: GuideCasts & Pick<Path, "readings" | "scenes">;
   readonly loadRemarks: PathHost["remarks"];
+  /** Returns the presenter's own commentary on a reading, if they have one. */
+  readonly loadCommentary: (reading: string) => Promise<Remarks | undefined>;
   readonly papers: OpenPapers;
   readonly actions: MeetingActions & MinutesActions;
 }
@@ -51,7 +63,12 @@ export interface MeetingActions {
   readonly isOnWebsite: boolean;
   /** Opens the organiser's dialog. */
   readonly pasteQuestions: () => void;
-  readonly arrange: (arrangement: Arrangement) => void;
+  readonly changeTalk: (change: (talk: Talk) => Talk) => void;
+  readonly setLength: (minutes: number) => void;
+  /** Ends the preparation. The clock starts, unless it is running already. */
+  readonly begin: () => void;
+  /** Returns from the preparation to the reading. */
+  readonly close: () => void;
   readonly setShown: (shown: Proceedings["shown"]) => void;
   readonly choosePaper: (reading: string) => void;
   /** Opens a web address in the browser. */

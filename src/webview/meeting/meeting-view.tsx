@@ -1,17 +1,14 @@
 // The shared screen: a heading, a stage that shows one thing, and the line in which the leader types. It is built from
-// the agenda, the printed pages and the group's shared questions, so personal notes cannot appear in it.
+// the agenda, the printed pages and the group's shared questions, and from what the presenter has put in their talk.
 import type { JSX } from "preact";
-import type { Evidence } from "../../reading/ask/evidence";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
 import { minuteLines } from "../../reading/meeting/public-recap";
 import { type LeftOver, leftOverLists } from "../../reading/meeting/recap";
 import { editionWarning, type Stop } from "../../reading/meeting/running-order";
-import { spanSpot } from "../../reading/meeting/spots";
 import { fixedTopics } from "../../reading/meeting/stop-topics";
-import { type Casts, castsFor, type Switch } from "../../reading/model/scene";
+import { type Casts, castsFor, type Scene, type Switch } from "../../reading/model/scene";
 import { useGuideLab } from "../player/guide-lab";
-import { CitedClaims } from "../session/ask/cited-claims";
-import { rendered } from "../session/step-props";
+import { rendered, renderedWithImages } from "../session/step-props";
 import { DrawingView } from "../stage/scene-still";
 import { Heading } from "./heading";
 import { Line } from "./line";
@@ -22,6 +19,7 @@ import { PasteView } from "./paste/paste-view";
 import { RecapList, RecapView } from "./recap-view";
 import { RunStage, SwitchStage } from "./run-stage";
 import { ShowOfHands } from "./show-of-hands";
+import { ModelAnswer, PagedWords } from "./stop-words";
 import { type Meeting, useMeeting } from "./use-meeting";
 import { unfenceCode } from "../../reading/markdown/code-quotation";
 
@@ -31,6 +29,8 @@ export function MeetingScreen(props: ScreenProps): JSX.Element {
   const meeting = useMeeting(props);
   const { stop, isOverview, progress } = meeting;
   const hands = stop.question?.hands;
+  // Until then, the order would lack the talk, and beginning would accept only part of it.
+  if (!props.hasNotesLoaded) return <section class="meeting" aria-label="Meeting" aria-busy />;
   const detour = progress.detour && <Exhibit meeting={meeting} />;
   if (meeting.paste)
     return (
@@ -79,31 +79,20 @@ function BrokenRule({ rule, casts }: { readonly rule: Switch; readonly casts: Ca
   );
 }
 
-/** A claim in the answer takes the room to its sentence in the paper. */
-function Answer({ meeting, html }: { readonly meeting: Meeting; readonly html: string }): JSX.Element {
-  const { paper } = meeting.source;
-  const follow = ({ spans }: Evidence): void => {
-    const spot = paper && spanSpot(paper, { start: spans[0]?.start ?? 0, end: spans.at(-1)?.end ?? 0 });
-    if (spot) meeting.open(meeting.stop.id, { detour: { label: "", spot } });
-  };
-  return (
-    <CitedClaims paper={{ state: { content: paper, names: paper?.labels } }} follow={follow}>
-      <div {...rendered(html)} />
-    </CitedClaims>
-  );
-}
-
 function StopView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   const { stop, view, progress, minutes, source, spot, run } = meeting;
   const { html, answerHtml, followUpHtml } = stop.question ?? {};
   const points = stop.design?.pointsHtml.map((point) => `<p>${point}</p>`).join("");
-  const revealed = view.without ? "" : points || answerHtml;
+  const revealed = view.without ? "" : points || stop.wordsHtml || (stop.answer?.text ?? answerHtml);
   const answer = view.isRevealed && !progress.detour ? revealed : undefined;
   const lines = minuteLines(minutes.entry(stop.id).text);
+  const isBrief = stop.id === fixedTopics.brief.id;
+  const isTitled = stop.design !== undefined || stop.wordsHtml !== undefined;
+  const isLong = (answer?.replaceAll(/<[^>]*>/g, "").length ?? 0) > 260 || lines.length > 0 || stop.design;
   const length = stop.heading.length * (stop.kind === "paper" ? 3 : (run ?? spot?.figure) ? 1.8 : 1);
   return (
     <>
-      <Heading meeting={meeting} isSmall={answer !== undefined && !stop.design} length={length}>
+      <Heading meeting={meeting} isSmall={answer !== undefined && !isTitled} length={length}>
         {html === undefined ? withCurlyQuotes(stop.heading) : <span {...rendered(html)} />}
       </Heading>
       <div class="meeting-stage">
@@ -112,21 +101,25 @@ function StopView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
           <div class="meeting-side">
             {answer !== undefined && (
               <div
-                class={`meeting-answer${answer.length > 260 || lines.length > 0 || stop.design ? " long" : ""}`}
+                class={`meeting-answer paged${isLong ? " long" : ""}${isBrief ? " brief" : ""}`}
                 role="status"
-                aria-label={stop.design ? "The main points" : "Answer"}
+                aria-label={isTitled ? "The main points" : "Answer"}
                 tabIndex={0}
               >
-                {view.without ? (
-                  <BrokenRule rule={view.without} casts={source.publicCasts ?? source.casts} />
-                ) : (
-                  <Answer meeting={meeting} html={answer} />
-                )}
-                {followUpHtml && (
-                  <p class="meeting-follow-up">
-                    <b>To discuss</b> <i {...rendered(followUpHtml)} />
-                  </p>
-                )}
+                <PagedWords key={`${stop.id} ${progress.step}`} meeting={meeting}>
+                  {view.without ? (
+                    <BrokenRule rule={view.without} casts={source.publicCasts ?? source.casts} />
+                  ) : stop.answer ? (
+                    <ModelAnswer {...stop.answer} />
+                  ) : (
+                    <div {...renderedWithImages(answer)} />
+                  )}
+                  {followUpHtml && (
+                    <p class="meeting-follow-up">
+                      <b>To discuss</b> <i {...rendered(followUpHtml)} />
+                    </p>
+                  )}
+                </PagedWords>
               </div>
             )}
             {lines.length > 0 && (
@@ -143,15 +136,18 @@ function StopView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   );
 }
 
+/** A rule without a run to replay is shown by the shortest one that fails. */
+const noScene: Scene = { id: "", cue: { kind: "title" }, headline: "", switches: [] };
+
 function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null {
   const { stop, view, progress, source, guides, spot, run, agenda } = meeting;
   const note = agenda.papers.find(({ id }) => id === source.reading)?.note;
   const warning = editionWarning(note, progress.detour ? progress.detour.label : stop.spot?.figure?.name);
   const isRevealed = Boolean(progress.detour) || view.isRevealed;
-  const { remark, question }: Partial<Stop> = progress.detour ? {} : stop;
-  const casts = remark ? (source.publicCasts ?? source.casts) : castsFor(guides, question?.reading ?? source.reading);
-  if (remark && view.without)
-    return <SwitchStage key={view.without} scene={remark.scene} rule={view.without} casts={casts} />;
+  const { remark, question, casts: own }: Partial<Stop> = progress.detour ? {} : stop;
+  const casts = own ?? (remark ? (source.publicCasts ?? source.casts) : castsFor(guides, question?.reading ?? source.reading));
+  if (view.without && !progress.detour)
+    return <SwitchStage key={JSON.stringify([stop.id, view.without])} scene={remark?.scene ?? noScene} rule={view.without} casts={casts} />;
   if (run) return <RunStage key={JSON.stringify(run)} {...{ run, casts, isRevealed, warning }} />;
   if (spot && source.pdf)
     return <PaperStage key={JSON.stringify([spot.page, spot.box, spot.marks])} pdf={source.pdf} spot={spot} />;

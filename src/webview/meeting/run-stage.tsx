@@ -116,7 +116,9 @@ function Run({ played, from = 0, isRevealed, hidden = [] }: PlayedProps): JSX.El
     [played, isRevealed],
   );
   const [wasRevealed] = useState(isRevealed);
-  const [playback, status] = useClipPlayback(clip, isRevealed && wasRevealed ? from : setUp);
+  // A run that waited at its end has nothing left to play, so it starts again.
+  const startsOver = isRevealed && (wasRevealed || setUp >= played.to);
+  const [playback, status] = useClipPlayback(clip, startsOver ? from : setUp);
   const [turn, setTurn] = useState<Takeover>();
   useLayoutEffect(() => setTurn(undefined), [clip]);
   const takeControls = (): void => {

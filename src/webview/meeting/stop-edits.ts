@@ -1,19 +1,23 @@
 // How the presenter moves and drops stops in the overview.
-import { withStopDropped, withStopMoved } from "../../reading/meeting/arrangement";
+import { withStopAdded, withStopMoved, withStopsDropped } from "../../reading/meeting/arrangement";
 import type { Stop } from "../../reading/meeting/running-order";
 import { announce } from "../ui/status";
 import type { Meeting } from "./use-meeting";
 
-export function moveStop({ arrange, arrangement, stops }: Meeting, { id, label }: Stop, by: -1 | 1): void {
-  const moved = withStopMoved(arrangement, stops, id, by);
-  arrange(moved);
-  if (moved !== arrangement) announce(`“${label}” is now stop ${moved.order.indexOf(id) + 1}.`);
+/** `to` is an index into the running order. */
+export function moveStop({ changeTalk, talk, stops }: Meeting, stop: Stop, to: number): void {
+  if (withStopMoved(talk, stops, stop, to) === talk) return;
+  changeTalk((before) => withStopMoved(before, stops, stop, to));
+  announce(`“${stop.label}” is now stop ${to + 1}.`);
 }
 
 /** The stop that takes the place of the current one is selected. */
-export function dropStop({ arrange, arrangement, stops, stop: current, at, select }: Meeting, stop: Stop): void {
-  arrange(withStopDropped(arrangement, stop.id));
-  announce(`“${stop.label}” is now a spare, after the recap.`);
+export function dropStop({ changeTalk, stops, stop: current, at, select }: Meeting, stop: Stop): void {
+  changeTalk((before) => withStopsDropped(before, [stop.id]));
+  // The overview does not list what is personal among its spares.
+  const undo = { name: "Undo", act: () => changeTalk((before) => withStopAdded(before, stop.id)) };
+  if (stop.isPersonal) announce(`“${stop.label}” was removed from your talk.`, undo);
+  else announce(`“${stop.label}” is now a spare, after the recap.`);
   if (stop === current) select(stops[at + 1]);
 }
 
@@ -26,6 +30,6 @@ export function stopEditFor(meeting: Meeting, key: string, hasShift: boolean): (
   if (!hasShift || by === undefined) return undefined;
   return () => {
     meeting.select(stop);
-    moveStop(meeting, stop, by);
+    moveStop(meeting, stop, meeting.at + by);
   };
 }

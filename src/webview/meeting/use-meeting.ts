@@ -1,7 +1,8 @@
 // The state of the shared screen: the running order, the position in it, and the ways to move on.
-import { useEffect, useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import { recapMessage } from "../../reading/chat/message-format";
-import { arranged } from "../../reading/meeting/arrangement";
+import type { AgendaQuestion } from "../../reading/meeting/agenda";
+import { acceptedIds, arranged, isAccepted, titled, withOrder } from "../../reading/meeting/arrangement";
 import {
   type Interruption,
   type Position,
@@ -14,19 +15,20 @@ import { asDiscussed, hasConclusion } from "../../reading/meeting/proceedings";
 import type { Recap } from "../../reading/meeting/recap";
 import type { Public } from "../../reading/publishing/privacy";
 import { recapOf } from "../../reading/meeting/public-recap";
-import { type Material, recapStop, runningOrder, type Stop } from "../../reading/meeting/running-order";
-import { noRemarks, type Remarks } from "../../reading/remarks/remark";
+import { recapStop, runningOrder, type Stop } from "../../reading/meeting/running-order";
+import { personalHeading } from "../../reading/meeting/stop-topics";
+import type { MinutesEntry } from "../../reading/minutes/minutes";
 import { guideAuthor } from "../../reading/model/point-header";
 import { questionKey } from "../../reading/model/question-key";
 import { seasonPath, sessionPath } from "../../wire/site-links";
-import type { PaperState } from "../pdf/paper-state";
-import { createStore, type ReadableStore, useStore } from "../platform/store";
+import { useStore } from "../platform/store";
 import { copyText } from "../ui/status";
-import { useLoaded } from "../ui/use-loaded";
 import { allQuestions } from "./draft-questions";
 import type { Hands } from "./hands-minutes";
 import type { ScreenProps } from "./meeting-model";
+import { noteStops, runStops } from "./own-stops";
 import type { Paste } from "./paste/review";
+import { useMaterial } from "./use-material";
 
 export type Meeting = ReturnType<typeof useMeeting>;
 
@@ -34,60 +36,6 @@ interface Progress extends Position {
   readonly stop: string;
   readonly hands?: Hands;
   readonly isEditing?: boolean;
-}
-
-const noPaper = createStore<PaperState | undefined, never>(undefined, (state) => state);
-
-/** Has none until they have arrived. */
-function useRemarks({ guides, loadRemarks }: Pick<ScreenProps, "guides" | "loadRemarks">, reading: string): Remarks {
-  const version = guides.readings.find(({ id }) => id === reading)?.remarksVersion;
-  const { value } = useLoaded(
-    async () => (version === undefined ? noRemarks : loadRemarks(reading)),
-    `${reading} ${version}`,
-  );
-  return value ?? noRemarks;
-}
-
-/** Takes only the file, its text and its figures' runs from the reader's viewer, which stays off the screen. */
-function usePaper({ agenda, papers, ...props }: Pick<ScreenProps, "agenda" | "papers" | "guides" | "loadRemarks">) {
-  const [chosen, choose] = useState<string>();
-  const reading = chosen ?? agenda.papers[0]?.id ?? "";
-  useEffect(() => void (reading !== "" && papers.open(reading)), [reading]);
-  const load = useStore(papers.loads).get(reading);
-  const store: ReadableStore<PaperState | undefined> = load?.paper?.store ?? noPaper;
-  const {
-    content,
-    names,
-    mentions,
-    file = { kind: load || reading === "" ? "missing" : "loading", sentence: load?.error ?? "" } as const,
-    link,
-    savedArticle,
-  } = useStore(store) ?? {};
-  const material = useMemo(
-    (): Pick<Material, "paper" | "runs"> => ({
-      paper: content && names && { passages: content.passages, labels: names },
-      runs: (mentions ?? []).flatMap(({ place, leadsTo }) =>
-        leadsTo.kind === "lab" && leadsTo.target.scenario
-          ? { place, target: { lab: leadsTo.target.lab, scenario: leadsTo.target.scenario } }
-          : [],
-      ),
-    }),
-    [content, names, mentions],
-  );
-  const listed = agenda.papers.find(({ id }) => id === reading);
-  return {
-    ...material,
-    ...useRemarks(props, reading),
-    reading,
-    guide: listed?.guide,
-    isArticle: listed?.isArticle === true || savedArticle !== undefined,
-    original: listed?.link ?? savedArticle?.link,
-    choose,
-    file,
-    pdf: content?.pdf,
-    download: link ? load?.paper?.actions.download : undefined,
-    readPage: load?.paper?.actions.readPage,
-  };
 }
 
 /** Records the members' questions that the room has seen, and files them as answered once minutes are being taken. */
@@ -109,19 +57,32 @@ function useShownQuestions(
   }, [isMinuted, onScreen?.id]);
 }
 
-export function useMeeting({ shared, ...props }: ScreenProps) {
-  const { agenda, season, point, askedAt, arrangement, proceedings, actions } = props;
-  useStore(actions.revision);
-  const source = usePaper(props);
-  const questions = [...allQuestions(agenda, actions.drafts), ...shared];
-  const { added } = arrangement;
+/** Returns the stops before they are arranged. Once the meeting has begun, a personal one must have been accepted. */
+function useAllStops(props: ScreenProps, source: ReturnType<typeof useMaterial>, questions: readonly AgendaQuestion[]) {
+  const { agenda, shared, askedAt, talk } = props;
+  const { isPreparing = false } = props.proceedings;
   const { leftOver, simulation } = agenda;
   const noun = agenda.noun === "paper" && source.isArticle ? "article" : agenda.noun;
-  const allStops = useMemo(
-    () => runningOrder({ ...source, questions, askedAt, added, leftOver, noun, simulation }),
-    [agenda, shared, questions.length, askedAt, added, source.paper, source.runs, source.reading, source.remarks],
-  );
-  const stops = useMemo(() => arranged(allStops, arrangement), [allStops, arrangement]);
+  const { paper, runs, reading, remarks, brief, notes, pictures } = source;
+  return useMemo(() => {
+    const isInTalk = (id: string): boolean => isAccepted(talk, id);
+    const own = [...noteStops(source, notes, isInTalk), ...runStops(source, talk).filter(({ id }) => isInTalk(id))];
+    return runningOrder({ ...source, questions, askedAt, own, added: acceptedIds(talk), leftOver, noun, simulation })
+      .filter(({ id, isPersonal }) => !isPersonal || isPreparing || isInTalk(id))
+      .map((stop) => titled(stop, talk));
+  }, [agenda, shared, questions.length, askedAt, JSON.stringify(talk), isPreparing, paper, runs, reading, remarks, brief, notes, pictures]);
+}
+
+export function useMeeting(props: ScreenProps) {
+  const { agenda, season, point, shared, talk, proceedings, actions } = props;
+  const { isPreparing = false } = proceedings;
+  useStore(actions.revision);
+  const source = useMaterial(props);
+  const questions = [...allQuestions(agenda, actions.drafts), ...shared];
+  const allStops = useAllStops(props, source, questions);
+  const stops = useMemo(() => arranged(allStops, talk), [allStops]);
+  const edit = ({ id, text, isPersonal }: Pick<Stop, "id" | "text" | "isPersonal">, change: Partial<MinutesEntry>): void =>
+    actions.edit({ id, text: isPersonal ? personalHeading : text }, change);
   // If a shared question is asked again from the floor, filing it could publish it.
   const sharedId = (question: string): string | undefined =>
     shared.find(({ text }) => questionKey(text) === questionKey(question))?.id;
@@ -145,6 +106,7 @@ export function useMeeting({ shared, ...props }: ScreenProps) {
     () => (latest?.stop === stop.id ? latest : { stop: stop.id, step: 0 }),
     [latest, stop.id],
   );
+  const [pageCount, setPageCount] = useState(1);
   const set = (change: Partial<Progress>): void => setProgress({ ...progress, ...change });
   useShownQuestions(props, allStops, isOverview ? undefined : stop);
   const [interruption, setInterruption] = useState<Interruption>();
@@ -153,15 +115,29 @@ export function useMeeting({ shared, ...props }: ScreenProps) {
     // The questions that were shown before this beginning were shown in a rehearsal.
     if (isOverview && id === stops[0]?.id && !proceedings.isMinuted) actions.setShown([]);
     setOverview(false);
-    setProgress({ ...(id === stop.id ? progress : { stop: id, step: 0 }), isEditing: false, closeUp: 0, ...change });
+    const start = id === stop.id ? progress : { stop: id, step: 0 };
+    setProgress({ ...start, isEditing: false, closeUp: 0, page: undefined, ...change });
     actions.turnTo(id);
   };
+  /** Accepts the order that the presenter has seen, and takes the screen to be shared from now on. */
+  const beginHere = (): void => {
+    if (stops.some(({ id, isPersonal }) => isPersonal && !isAccepted(talk, id)))
+      actions.changeTalk((before) => withOrder(before, stops));
+    actions.begin();
+  };
+  const beginAtStart = (): void => {
+    if (isPreparing) beginHere();
+    if (!proceedings.isMinuted) actions.restartClock();
+    open((stops[0] ?? stop).id, { step: 0, detour: undefined });
+  };
+  // Minutes at a stop show that the preview has become the meeting.
+  useLayoutEffect(() => void (isPreparing && proceedings.isMinuted && !isOverview && beginHere()), [proceedings, isOverview]);
   const openFromFloor = (id: string): void => {
     open(id);
     if (id === stop.id) return;
     const questions = [...(interruption?.questions ?? []), id];
     if (interruption?.questions.includes(stop.id)) setInterruption({ ...interruption, questions });
-    else if (stepForward(stop, agenda.charts, progress))
+    else if (stepForward(stop, agenda.charts, progress, pageCount))
       setInterruption({ stop: stop.id, position: progress, questions });
   };
   const select = (other: { readonly id: string } | undefined): void => {
@@ -171,7 +147,7 @@ export function useMeeting({ shared, ...props }: ScreenProps) {
   const drafted = actions.drafts.all("minutes").map(({ question }) => question);
   const minuted = [...agenda.minuted, ...drafted];
   // A question that was dropped stays out of the recap, unless it was discussed first.
-  const hasMinutes = ({ id }: Stop): boolean => actions.minutes.entry(id).text !== "";
+  const hasMinutes = ({ id, isPersonal }: Stop): boolean => !isPersonal && actions.minutes.entry(id).text !== "";
   const recap = (): Public<Recap> =>
     recapOf([...stops, ...allStops.filter(hasMinutes)], minuted, (id) =>
       asDiscussed(actions.minutes.entry(id), proceedings.shown.includes(id)),
@@ -183,18 +159,18 @@ export function useMeeting({ shared, ...props }: ScreenProps) {
   const copyRecap = (): void =>
     copyText(recapMessage(agenda, recap(), urlOf), "Copied, but not sent yet. Paste it into the group’s chat.");
   const forward = (): { readonly label: string; readonly act: () => void } => {
-    const move = stepForward(stop, agenda.charts, progress);
+    const move = stepForward(stop, agenda.charts, progress, pageCount);
     const { stop: next, position } = stopAfter(stops, at, interruption) ?? {};
-    if (isOverview && at === 0) return { label: "Begin", act: () => open(stop.id) };
+    if (isOverview && (isPreparing || at === 0)) return { label: "Begin", act: beginAtStart };
     if (isOverview) return { label: `Go to: ${stop.label}`, act: () => open(stop.id) };
     if (move) return { label: move.label, act: () => open(stop.id, move.to) };
     if (!next) return { label: "Copy for the chat", act: copyRecap };
     if (position) return { label: `Resume: ${next.label}`, act: () => open(next.id, position) };
-    const isNamed = next.kind === "paper" || next.kind === "recap";
+    const isNamed = ["paper", "own", "recap"].includes(next.kind);
     return { label: isNamed ? `Next: ${next.label}` : "Next question", act: () => open(next.id) };
   };
   const back = (): void => {
-    const move = stepBack(progress);
+    const move = stepBack({ ...progress, page: Math.min(progress.page ?? 0, pageCount - 1) });
     const previous = stops[at - 1];
     if (move && !isOverview) set(move);
     else if (previous && !isOverview) open(previous.id);
@@ -205,7 +181,7 @@ export function useMeeting({ shared, ...props }: ScreenProps) {
     ...agenda.members,
     ...questions.flatMap(({ by }) => (by === undefined || by === guideAuthor ? [] : by)),
   ];
-  const controls = { paste, setPaste, isFullScreen, toggleFullScreen };
+  const controls = { paste, setPaste, isFullScreen, toggleFullScreen, isPreparing, beginHere, pageCount, setPageCount };
   return {
     ...props,
     ...actions,
@@ -213,6 +189,7 @@ export function useMeeting({ shared, ...props }: ScreenProps) {
     ...controls,
     allStops,
     questions,
+    edit,
     add,
     ask,
     members,

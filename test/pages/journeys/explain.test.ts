@@ -191,7 +191,7 @@ test("a pasted commentary is read by keyboard, shared and discussed, and its pap
   });
 
   await step("the remarks keep the paper's order, wherever their figures are", async () => {
-    await meeting.getByRole("button", { name: /The evidence/ }).waitFor();
+    await meeting.getByRole("button", { name: /What to doubt/ }).waitFor();
     await meeting.getByText("Opening the paper").waitFor({ state: "detached" });
     expect(await meeting.getByRole("navigation").innerText()).toMatch(/Why not agree[^]*Why seal[^]*What falls/);
   });
@@ -207,7 +207,7 @@ test("a pasted commentary is read by keyboard, shared and discussed, and its pap
 
   await step("the reasons to doubt the paper answer the question on its evidence", async () => {
     await meeting.getByRole("button", { name: /^Overview/ }).click();
-    await meeting.getByRole("button", { name: /The evidence/ }).click();
+    await meeting.getByRole("button", { name: /What to doubt/ }).click();
     await meeting.getByRole("button", { name: /^Reveal/ }).click();
     await meeting.getByText("It was never tried in a storm").waitFor();
     await meeting.getByText("Drafted by an assistant").waitFor();
@@ -220,10 +220,12 @@ test("a pasted commentary is read by keyboard, shared and discussed, and its pap
       .getByRole("group", { name: /Why seal/ })
       .getByRole("button", { name: "Drop this stop" })
       .click();
-    await meeting.getByRole("button", { name: /^If needed: §2.1 Why seal/ }).waitFor();
+    await meeting.getByRole("button", { name: /^If needed: §2.1 .*Why seal/ }).waitFor();
   });
 
   await step("the paper reopens where it was left, and the guide's page has the brief", async () => {
+    await meeting.getByRole("button", { name: /^Begin/ }).click();
+    await meeting.getByRole("button", { name: /^Overview/ }).click();
     await meeting.getByRole("button", { name: "Stop leading" }).click();
     await editor.settled();
     await window.openFile(`${folder}/preprint.pdf`);

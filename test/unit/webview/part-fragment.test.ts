@@ -17,7 +17,7 @@ const content = {
   },
 } as unknown as SessionContent;
 const progressed: PageEvent = { kind: "progressed", progress: { isOpen: false, done: [] } };
-const meeting: PageEvent = { kind: "meetingOpened", point: "quorums", now: 1 };
+const meeting: PageEvent = { kind: "meetingOpened", point: "quorums" };
 
 it.each<[string, readonly PageEvent[]]>([
   ["", [progressed]],

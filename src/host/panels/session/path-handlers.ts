@@ -12,6 +12,8 @@ import { publicBrief } from "../../../reading/export/public-brief";
 import type { pathCoreContract } from "../../../wire/path";
 import type { RpcHandlers } from "../../../wire/rpc";
 import type { SessionEntry } from "../../library/catalogue";
+import { ignoring } from "../../../wire/failures";
+import { joinMyPapers } from "../../library/papers/my-papers";
 import { offerToOpen, stylesheet } from "./export-files";
 import { publicNotes } from "../../../reading/publishing/public-notes";
 import { recallBefore } from "../../library/progress-recall";
@@ -29,7 +31,11 @@ interface Dependencies extends Pick<CoreServices, "library" | "paperProgress" | 
 
 export function pathHandlers(services: Dependencies, entry: () => SessionEntry): RpcHandlers<typeof pathCoreContract> {
   return {
-    changeProgress: ({ changes }) => services.paperProgress.change(entry(), changes),
+    changeProgress: async ({ changes }) => {
+      await services.paperProgress.change(entry(), changes);
+      if (changes.some(({ field }) => field === "talk" || field === "talkMinutes"))
+        await joinMyPapers(services.library, entry()).catch(ignoring("the talk is saved, and opens with its PDF"));
+    },
     recall: async () => ({ recall: recallBefore(entry(), await services.library.catalogue(), services.paperProgress) }),
     recalled: async ({ session, prediction, choice }) => {
       const earlier = await services.library.session(session);

@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { PathProgress } from "../../../reading/path/progress";
+import { runStopId } from "../../../reading/path/talk";
 import type { LabTarget } from "../../../wire/run";
 import type { UserLabCode } from "../../../wire/user-lab-code";
 import { countMoves, type PaneRun } from "../../pane/state";
@@ -9,10 +10,12 @@ import { withStoredRun } from "../../pane/stored-runs";
 import { guessStore } from "../../session/discussion/guesses";
 import { createStore, type ReadableStore, useStore } from "../../platform/store";
 import { describeProblem } from "../../player/code/user-code";
+import { PaneOptions } from "../../player/frame/options-menu";
 import { TextColumn } from "../../player/frame/text-column";
 import { breakpoints } from "../../ui/breakpoints";
 import { useMediaQuery } from "../../ui/use-media-query";
 import { announceFailure } from "../../ui/status";
+import { addToTalk, addToTalkLabel } from "../../ui/talk-item";
 import { type Actions, createActions } from "../simulation/actions";
 import { type PageProps, SimulationPage } from "../simulation/simulation-page";
 import { initialState, update } from "../simulation/state";
@@ -97,6 +100,12 @@ function Run(props: RunProps): JSX.Element {
     if (document.activeElement === body.current?.parentElement)
       body.current.querySelector<HTMLElement>(".player")?.focus({ preventScroll: true });
   });
+  const addRun = (): void => {
+    const link = actions.run.linked();
+    const shown = link && { ...link, casts };
+    const name = [title, actions.run.saved()?.title].filter(Boolean).join(": ");
+    if (shown) addToTalk(runStopId(shown), { run: shown, title: name });
+  };
   const guesses = guessStore(progress, updateProgress);
   return (
     <>
@@ -105,7 +114,9 @@ function Run(props: RunProps): JSX.Element {
         <UserLabBar {...page} />
       </div>
       <div class="simulation-body" ref={body}>
-        <SimulationPage {...page} inPane={{ observe, guesses, ...(showCited && { openPaper: showCited }) }} />
+        <PaneOptions.Provider value={props.isPublic ? [] : [{ title: addToTalkLabel, choose: addRun }]}>
+          <SimulationPage {...page} inPane={{ observe, guesses, ...(showCited && { openPaper: showCited }) }} />
+        </PaneOptions.Provider>
       </div>
     </>
   );

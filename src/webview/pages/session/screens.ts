@@ -65,7 +65,7 @@ export type ScreenEvent =
   /** A paper is shown again where the reader left it, which adds nothing for Back. */
   | { readonly kind: "paperResumed"; readonly reading: string }
   | { readonly kind: "linkRetraced" | "meetingClosed" }
-  | { readonly kind: "meetingOpened"; readonly point: string; readonly now: number }
+  | { readonly kind: "meetingOpened"; readonly point: string }
   | { readonly kind: "readingAdded"; readonly reading: string | undefined }
   | { readonly kind: "guideRead"; readonly how: "scrolled" | "pressed" | "ended" };
 

@@ -1,11 +1,15 @@
 // The ⋯ menu in the header of a protocol or a chart.
-import type { ComponentChildren, JSX, TargetedFocusEvent } from "preact";
-import { useRef, useState } from "preact/hooks";
+import { type ComponentChildren, createContext, type JSX, type TargetedFocusEvent } from "preact";
+import { useContext, useRef, useState } from "preact/hooks";
 import { Icon } from "../../../views/icon";
+import type { MenuItem } from "../../ui/menu";
 import { Popover } from "../../ui/popover";
 
 /** Renders an entry that closes the menu and then acts. */
 export type RenderOption = (label: string, choose: () => void) => JSX.Element;
+
+/** The entries that a session's pane adds to the menu. */
+export const PaneOptions = createContext<readonly MenuItem[]>([]);
 
 /** Shows the options in a popup. It closes on a click or focus outside, so that it never covers the focused element. */
 export function OptionsMenu({
@@ -14,6 +18,7 @@ export function OptionsMenu({
   readonly children: (option: RenderOption) => ComponentChildren;
 }): JSX.Element {
   const [open, setOpen] = useState(false);
+  const fromPane = useContext(PaneOptions);
   const button = useRef<HTMLButtonElement>(null);
   const close = (): void => {
     setOpen(false);
@@ -51,6 +56,7 @@ export function OptionsMenu({
         <Popover class="menu" anchor={button.current} placement="bottom-end" onDismiss={() => setOpen(false)}>
           <div class="player-options" role="group" aria-label="Options">
             {children(option)}
+            {fromPane.map(({ title, choose }) => option(title, choose))}
           </div>
         </Popover>
       )}

@@ -14,10 +14,10 @@ import { recapOf } from "../../../../src/reading/meeting/public-recap";
 import { carriedOver, withAsker } from "../../../../src/reading/meeting/recap";
 import { recapMessage } from "../../../../src/reading/chat/message-format";
 import {
+  acceptedIds,
   arranged,
-  unarranged,
   withStopAdded,
-  withStopDropped,
+  withStopsDropped,
   withStopMoved,
 } from "../../../../src/reading/meeting/arrangement";
 import { agendaOf } from "../../../../src/reading/meeting/render-agenda";
@@ -275,9 +275,9 @@ describe("the running order", () => {
   it("keeps the presenter's changes when a question arrives", () => {
     const guide = { figures: ["Figure 2"] };
     const stops = orderOf([fromGuide], { guide });
-    const moved = withStopMoved(unarranged, stops, fromGuide.id, -1);
-    const changes = withStopAdded(withStopDropped(moved, "meeting.problem"), "paper.p.figure-3");
-    const later = orderOf([fromGuide, asked("A", "Why?")], { guide, added: changes.added });
+    const moved = withStopMoved({}, stops, stops[2]!, 1);
+    const changes = withStopAdded(withStopsDropped(moved, ["meeting.problem"]), "paper.p.figure-3");
+    const later = orderOf([fromGuide, asked("A", "Why?")], { guide, added: acceptedIds(changes) });
     const labels = (arrangement: typeof changes) => arranged(later, arrangement).map(({ label }) => label);
     expect(labels(changes)).toEqual(["From the guide", "Figure 2", "Figure 3", "A asks", "Recap"]);
     expect(labels(withStopAdded(changes, "meeting.problem"))[0]).toBe("To begin");

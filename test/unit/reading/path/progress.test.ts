@@ -62,6 +62,8 @@ it("every field survives being stored as entries", () => {
     plans: { raft: [{ depth: "skim" }] },
     abstract: "We present",
     workedAt: 1000,
+    talk: { "meeting.use": { isIncluded: false } },
+    talkMinutes: 20,
     readAt: { r1: 2000 },
   };
   expect(progressEntries(whole).reduce(applyProgressChange, pathNotStarted)).toEqual(whole);

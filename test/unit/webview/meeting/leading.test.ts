@@ -3,9 +3,9 @@ import { h, type VNode } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { describe, expect, it, vi } from "vitest";
 import type { Agenda, AgendaQuestion } from "../../../../src/reading/meeting/agenda";
-import { unarranged } from "../../../../src/reading/meeting/arrangement";
 import type { MinutesEntry } from "../../../../src/reading/minutes/minutes";
 import { guideAuthor } from "../../../../src/reading/model/point-header";
+import type { Talk } from "../../../../src/reading/path/talk";
 import { questionKey } from "../../../../src/reading/model/question-key";
 import { allQuestions } from "../../../../src/webview/meeting/draft-questions";
 import { Line } from "../../../../src/webview/meeting/line";
@@ -42,7 +42,7 @@ function lead(
   const entry = (id: string): MinutesEntry => entries[id] ?? { text: "", answered: false };
   const notes: string[] = [];
   const drafts = new DraftStore(async () => {});
-  const state = { point, askedAt: {}, arrangement: unarranged, proceedings: { shown, isMinuted } };
+  const state = { point, askedAt: {}, talk: {} as Talk, proceedings: { shown, isMinuted } };
   const actions: Partial<ScreenProps["actions"]> = {
     drafts,
     isOnWebsite,
@@ -50,7 +50,8 @@ function lead(
     minutes: { entry, addNote: (text: string) => notes.push(text), status: { kind: "saved" } } as never,
     edit: ({ id }, change) => (entries[id] = { ...entry(id), ...change }),
     turnTo: (id = "") => (state.point = id),
-    arrange: (arrangement) => (state.arrangement = arrangement),
+    changeTalk: (change) => (state.talk = change(state.talk)),
+    restartClock: () => {},
     setShown: (ids) => (state.proceedings = { ...state.proceedings, shown: ids }),
     fillWindow: vi.fn(),
     ask: ({ text, by }, at) => {
@@ -62,7 +63,8 @@ function lead(
   const fixed = {
     agenda: { ...agenda, questions: asked },
     shared: [],
-    guides: { readings: [] },
+    notes: [],
+    guides: { readings: [], scenes: [] },
     papers: { loads: holding(new Map()) },
     actions,
   };
@@ -142,7 +144,7 @@ describe("the members' questions that have been shown", () => {
       after()
         .recap()
         .concluded.map(({ id }) => id);
-    state.arrangement = { ...unarranged, dropped: ["ben", "guide"] };
+    state.talk = { ben: { isIncluded: false }, guide: { isIncluded: false } };
     entries["guide"] = { text: "- Nothing", answered: false };
     state.proceedings = { shown: ["mei", "ben"], isMinuted: false };
     expect(concluded()).toEqual(["mei", "guide"]);

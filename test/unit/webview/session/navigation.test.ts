@@ -105,7 +105,7 @@ function session(options: Partial<typeof defaults> = {}) {
   const go = createNavigation(store, actions, guide as unknown as GuideView);
   /** The step on screen, or else the kind of screen. */
   const screen = () => (store.state.screen.kind === "path" ? store.state.progress?.at : store.state.screen.kind);
-  const meet = () => store.dispatch({ kind: "meetingOpened", point: "first", now: 0 });
+  const meet = () => store.dispatch({ kind: "meetingOpened", point: "first" });
   const status = () => find(".status")?.textContent;
   return { store, actions, go, asked, call, saveState, screen, meet, status };
 }

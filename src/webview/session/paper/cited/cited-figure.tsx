@@ -6,12 +6,14 @@ import { type FigureSize, legibilityOf, type ShownFigure, widestScale } from "..
 import { isExcerpt } from "../../../../reading/papers/excerpt";
 import { offsetOfNamedPart } from "../../../../reading/papers/listing";
 import type { CitedItem } from "../../../../reading/papers/mentions";
+import { paperStopId } from "../../../../reading/path/talk";
 import type { Size } from "../../../../views/draw/geometry";
 import { Icon } from "../../../../views/icon";
 import type { PaperController } from "../../../pdf/paper-controller";
 import { drawFloat, measureFloat } from "../../../pdf/previews/draw-float";
 import { loadOnce } from "../../../platform/load-once";
 import { Button } from "../../../ui/button";
+import { TalkButton } from "../../../ui/talk-item";
 import { useLoaded } from "../../../ui/use-loaded";
 
 export interface DrawnFigure extends FigureSize {
@@ -116,6 +118,7 @@ export function CitedFigure({ paper, pdf, figure, isStale, scrolls, heightMax, e
           <Icon name="pin" />
           {isPinned ? "Unpin" : "Pin"}
         </Button>
+        {!isExcerpt(target) && <TalkButton stop={paperStopId(paper.host.reading, name)} />}
       </div>
     </figure>
   );

@@ -1,0 +1,58 @@
+// Finds what one of the presenter's notes is about in the paper.
+import { turnsIn } from "../model/asked-question";
+import { citedQuote, type Note } from "../model/note";
+import type { PdfBox } from "../model/pdf-box";
+import { firstLook, type PaperFigure } from "../papers/first-look";
+import { floatsCitedIn } from "../papers/reference";
+import { figureSpot, pageSpot, type ReadPaper, type Spot, spanSpot } from "./spots";
+
+type Citation = Note["citation"];
+
+const areaOf = ({ left, right, top, bottom }: PdfBox): number => Math.max(right - left, 0) * Math.max(top - bottom, 0);
+
+const overlapOf = (one: PdfBox, other: PdfBox): number =>
+  areaOf({
+    left: Math.max(one.left, other.left),
+    right: Math.min(one.right, other.right),
+    top: Math.min(one.top, other.top),
+    bottom: Math.max(one.bottom, other.bottom),
+  });
+
+/** Returns the figure that fills most of a marked area. */
+function figureUnder({ passages, labels }: ReadPaper, citation: Citation): PaperFigure | undefined {
+  const area = citation?.area;
+  if (!area) return undefined;
+  return firstLook(passages.paper).figures.find(
+    ({ line, box }) => line.page === labels.pageOf(citation.page) && 2 * overlapOf(box, area) > areaOf(area),
+  );
+}
+
+const figuresNamedIn = ({ passages }: ReadPaper, text: string): readonly PaperFigure[] =>
+  floatsCitedIn(text).flatMap(({ name }) => firstLook(passages.paper).figures.find((each) => each.name === name) ?? []);
+
+/** Returns the names of the figures that the questions among `notes` mark or name. */
+export function figuresAskedAbout(paper: ReadPaper, notes: readonly Note[]): readonly string[] {
+  const figures = notes.flatMap(({ kind, body, citation }) => {
+    const turns = turnsIn(body);
+    if (kind !== "question" && !turns[0].answer) return [];
+    return [figureUnder(paper, citation) ?? [], ...turns.map(({ question }) => figuresNamedIn(paper, question))].flat();
+  });
+  return [...new Set(figures.map(({ name }) => name))];
+}
+
+/** Returns the page that a note is on, by which it is put in the paper's order. */
+export function citedPageSpot(paper: ReadPaper, citation: Citation): Spot | undefined {
+  const page = citation && paper.labels.pageOf(citation.page);
+  return page === undefined ? undefined : pageSpot(paper, page);
+}
+
+/** Returns the area that a note marks, or else the first figure that `text` names, or else the note's passage. */
+export function noteSpot(paper: ReadPaper, citation: Citation, text: string): Spot | undefined {
+  const page = citedPageSpot(paper, citation);
+  const figure = citation?.area ? figureUnder(paper, citation) : figuresNamedIn(paper, text)[0];
+  if (figure) return figureSpot(paper, figure);
+  if (!citation || !page) return undefined;
+  if (citation.area) return { ...page, box: citation.area };
+  const span = citation.quotation.trim() !== "" && paper.passages.findOnPage(citedQuote(citation), page.page);
+  return span ? spanSpot(paper, span) : undefined;
+}

@@ -360,12 +360,16 @@ function askedFigureStops(material: Material): readonly Stop[] {
 }
 
 /** Returns the stop that opens with the brief, and the question on the evidence with the brief's doubts as its answer. */
-function briefStops({ brief, hasPersonalRemarks }: Material, evidence: Stop | undefined): Partial<Record<"summary" | "doubts", Stop>> {
+function briefStops(
+  { brief, hasPersonalRemarks }: Material,
+  evidence: Stop | undefined,
+): Partial<Record<"summary" | "doubts", Stop>> {
   if (!brief || brief.isPrivate) return {};
   const draft = brief.isDraft && { isDraft: brief.isDraft };
   const personal = hasPersonalRemarks && ({ isPersonal: true } as const);
   const doubt = brief.paragraphs.find((html) => html.startsWith(`<strong>${doubtLabel}`));
-  const htmlOf = (paragraphs: readonly string[]): string => paragraphs.map((html) => `<p>${unlinked(html)}</p>`).join("");
+  const htmlOf = (paragraphs: readonly string[]): string =>
+    paragraphs.map((html) => `<p>${unlinked(html)}</p>`).join("");
   const wordsHtml = htmlOf(brief.paragraphs.filter((html) => html !== doubt));
   const summary = { ...standardStop(fixedTopics.brief, "To begin"), wordsHtml, ...draft, ...personal };
   const question = evidence && doubt && { id: evidence.id, text: evidence.text, answerHtml: htmlOf([doubt]), ...draft };

@@ -41,7 +41,10 @@ export function Heading({ meeting, length = 0, isSmall = false, children }: Head
   const original = source.isArticle || (isOverview && source.file.kind === "missing") ? source.original : undefined;
   const place = detour
     ? [detour.label, detour.spot?.where]
-    : [(stop.question ?? stop.kind === "own") && stop.spot?.figure?.name, !isInLabel && where.replace(`${stop.label}, `, "")];
+    : [
+        (stop.question ?? stop.kind === "own") && stop.spot?.figure?.name,
+        !isInLabel && where.replace(`${stop.label}, `, ""),
+      ];
   const progressNote = !["missing", "locked"].includes(source.file.kind) && !source.paper && "opening the paper…";
   const draftNote = !detour && authorshipOf(stop);
   const canClose = isPreparing && !meeting.isOnWebsite;

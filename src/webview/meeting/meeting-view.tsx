@@ -145,9 +145,17 @@ function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null
   const warning = editionWarning(note, progress.detour ? progress.detour.label : stop.spot?.figure?.name);
   const isRevealed = Boolean(progress.detour) || view.isRevealed;
   const { remark, question, casts: own }: Partial<Stop> = progress.detour ? {} : stop;
-  const casts = own ?? (remark ? (source.publicCasts ?? source.casts) : castsFor(guides, question?.reading ?? source.reading));
+  const casts =
+    own ?? (remark ? (source.publicCasts ?? source.casts) : castsFor(guides, question?.reading ?? source.reading));
   if (view.without && !progress.detour)
-    return <SwitchStage key={JSON.stringify([stop.id, view.without])} scene={remark?.scene ?? noScene} rule={view.without} casts={casts} />;
+    return (
+      <SwitchStage
+        key={JSON.stringify([stop.id, view.without])}
+        scene={remark?.scene ?? noScene}
+        rule={view.without}
+        casts={casts}
+      />
+    );
   if (run) return <RunStage key={JSON.stringify(run)} {...{ run, casts, isRevealed, warning }} />;
   if (spot && source.pdf)
     return <PaperStage key={JSON.stringify([spot.page, spot.box, spot.marks])} pdf={source.pdf} spot={spot} />;

@@ -46,7 +46,11 @@ export function Overview({ meeting }: { readonly meeting: Meeting }): JSX.Elemen
         </p>
       )}
       {isPreparing && (
-        <PreparationBar {...{ meeting, isOffering }} offerCount={offers.length} toggleOffers={() => setOffering(!isOffering)} />
+        <PreparationBar
+          {...{ meeting, isOffering }}
+          offerCount={offers.length}
+          toggleOffers={() => setOffering(!isOffering)}
+        />
       )}
       <nav class="meeting-overview" aria-label="Running order">
         <ol ref={list}>

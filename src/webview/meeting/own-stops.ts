@@ -133,7 +133,9 @@ export function noteStops(
 /** A protocol's run waits at its step until the presenter plays it. */
 export function runStop({ remarks = [] }: OwnMaterial, title: string, target: LabTarget, id = runStopId(target)): Stop {
   const isChart = studyIds.includes(target.lab);
-  const isDraft = remarks.some(({ isDraft: isDrafted, scene }) => isDrafted && runOfScene(scene)?.target.lab === target.lab);
+  const isDraft = remarks.some(
+    ({ isDraft: isDrafted, scene }) => isDrafted && runOfScene(scene)?.target.lab === target.lab,
+  );
   return {
     ...ownStop(id, isChart ? "A chart" : "A run", title),
     run: { ...runOf(target), ...(!isChart && { waits: true }) },

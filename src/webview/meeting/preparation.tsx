@@ -75,7 +75,9 @@ export function PreparationBar({ meeting, offerCount, isOffering, toggleOffers }
             min={1}
             max={talkMinutesMax}
             defaultValue={lengthMinutes}
-            onInput={({ currentTarget: field }) => field.value && field.validity.valid && meeting.setLength(field.valueAsNumber)}
+            onInput={({ currentTarget: field }) =>
+              field.value && field.validity.valid && meeting.setLength(field.valueAsNumber)
+            }
             onBlur={({ currentTarget: field }) => (field.value = String(lengthMinutes))}
           />{" "}
           min
@@ -106,7 +108,9 @@ function MissingStops({ meeting }: Props): JSX.Element | null {
   if (missing.length === 0 || !source.hasRemarksLoaded || !hasNotesLoaded) return null;
   return (
     <p class="meeting-doubt" role="note">
-      {missing.length === 1 ? "One stop is left out, because its" : `${missing.length} stops are left out, because each one’s`}{" "}
+      {missing.length === 1
+        ? "One stop is left out, because its"
+        : `${missing.length} stops are left out, because each one’s`}{" "}
       note or remark was deleted or now looks private.{" "}
       <Button variant="link" onClick={() => changeTalk((before) => withStopsDropped(before, missing))}>
         Remove from my talk

@@ -125,7 +125,11 @@ export function StopCard({ meeting, stop, isSpare }: CardProps): JSX.Element {
 }
 
 /** Saves when it closes, except on Escape. An empty heading restores the stop's original one. */
-function TitleField({ meeting, stop, close }: Omit<CardProps, "isSpare"> & { readonly close: () => void }): JSX.Element {
+function TitleField({
+  meeting,
+  stop,
+  close,
+}: Omit<CardProps, "isSpare"> & { readonly close: () => void }): JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null);
   const typed = useRef(stop.heading);
   useLayoutEffect(() => {

@@ -70,7 +70,21 @@ function useAllStops(props: ScreenProps, source: ReturnType<typeof useMaterial>,
     return runningOrder({ ...source, questions, askedAt, own, added: acceptedIds(talk), leftOver, noun, simulation })
       .filter(({ id, isPersonal }) => !isPersonal || isPreparing || isInTalk(id))
       .map((stop) => titled(stop, talk));
-  }, [agenda, shared, questions.length, askedAt, JSON.stringify(talk), isPreparing, paper, runs, reading, remarks, brief, notes, pictures]);
+  }, [
+    agenda,
+    shared,
+    questions.length,
+    askedAt,
+    JSON.stringify(talk),
+    isPreparing,
+    paper,
+    runs,
+    reading,
+    remarks,
+    brief,
+    notes,
+    pictures,
+  ]);
 }
 
 export function useMeeting(props: ScreenProps) {
@@ -81,8 +95,10 @@ export function useMeeting(props: ScreenProps) {
   const questions = [...allQuestions(agenda, actions.drafts), ...shared];
   const allStops = useAllStops(props, source, questions);
   const stops = useMemo(() => arranged(allStops, talk), [allStops]);
-  const edit = ({ id, text, isPersonal }: Pick<Stop, "id" | "text" | "isPersonal">, change: Partial<MinutesEntry>): void =>
-    actions.edit({ id, text: isPersonal ? personalHeading : text }, change);
+  const edit = (
+    { id, text, isPersonal }: Pick<Stop, "id" | "text" | "isPersonal">,
+    change: Partial<MinutesEntry>,
+  ): void => actions.edit({ id, text: isPersonal ? personalHeading : text }, change);
   // If a shared question is asked again from the floor, filing it could publish it.
   const sharedId = (question: string): string | undefined =>
     shared.find(({ text }) => questionKey(text) === questionKey(question))?.id;
@@ -131,7 +147,10 @@ export function useMeeting(props: ScreenProps) {
     open((stops[0] ?? stop).id, { step: 0, detour: undefined });
   };
   // Minutes at a stop show that the preview has become the meeting.
-  useLayoutEffect(() => void (isPreparing && proceedings.isMinuted && !isOverview && beginHere()), [proceedings, isOverview]);
+  useLayoutEffect(
+    () => void (isPreparing && proceedings.isMinuted && !isOverview && beginHere()),
+    [proceedings, isOverview],
+  );
   const openFromFloor = (id: string): void => {
     open(id);
     if (id === stop.id) return;

@@ -23,7 +23,8 @@ const content = {
 } as unknown as SessionContent;
 const after = (...events: readonly PageEvent[]) => events.reduce(update, initialState(content, undefined, 0));
 const path = (isOpen: boolean): PageEvent => ({ kind: "progressed", progress: { isOpen, done: [] } });
-const meeting = (now: number): PageEvent => ({ kind: "meetingOpened", point: "quorums", now });
+const meeting: PageEvent = { kind: "meetingOpened", point: "quorums" };
+const begin = (now: number): PageEvent => ({ kind: "meetingBegan", now });
 const closed: PageEvent = { kind: "meetingClosed" };
 const pdf: PageEvent = { kind: "paperShown", reading: "raft" };
 
@@ -31,22 +32,33 @@ it.each([
   ["opening the path", "path", [path(true)]],
   ["progress that arrives during further reading", "paper", [{ kind: "paperResumed", reading: "zab" }, path(true)]],
   ["leaving the path", "guide", [path(true), path(false)]],
-  ["progress that arrives during a meeting", "meeting", [meeting(1), path(true)]],
-  ["closing a meeting", "guide", [meeting(1), closed]],
+  ["progress that arrives during a meeting", "meeting", [meeting, path(true)]],
+  ["closing a meeting", "guide", [meeting, closed]],
   ["a PDF that loads after the path has closed", "guide", [path(true), path(false), pdf]],
 ] as const)("%s shows the %s", (_, screen, events) => expect(after(...events).screen.kind).toBe(screen));
 
 it("sends commands to a PDF only while the path shows it", () => {
   expect(shownReading(after(path(true), pdf, path(true)))).toBe("raft");
-  expect(shownReading(after(path(true), pdf, meeting(1), closed))).toBeUndefined();
+  expect(shownReading(after(path(true), pdf, meeting, closed))).toBeUndefined();
   expect(shownReading(after(path(true), pdf, path(false), path(true)))).toBeUndefined();
 });
 
 it("keeps the meeting's clock across a look at the guide and a reload", () => {
-  const saved = parseSavedState(toSavedState(after(meeting(5), closed, meeting(9))));
+  const saved = parseSavedState(toSavedState(after(meeting, begin(5), closed, meeting, begin(9))));
   expect(initialState(content, saved, 20)).toMatchObject({
     screen: { kind: "meeting", point: "quorums" },
     meetingStartedAt: 5,
+  });
+});
+
+it.each([
+  ["that was being prepared", [meeting], 20],
+  ["that was rehearsed the day before", [meeting, begin(5)], 20 * 60 * 60_000],
+])("reopens a meeting %s at its preparation", (_, events, now) => {
+  expect(initialState(content, parseSavedState(toSavedState(after(...events))), now)).toMatchObject({
+    screen: { kind: "meeting", point: "" },
+    meetingStartedAt: undefined,
+    proceedings: { isPreparing: true },
   });
 });
 
@@ -55,17 +67,16 @@ it("starts the clock for a meeting that an earlier release saved without one", (
   expect(initialState(content, saved, 20).meetingStartedAt).toBe(20);
 });
 
-it("forgets what a meeting has shown once it closes, but not its order or its questions from the floor", () => {
-  const arrangement = { order: ["b", "a"], dropped: [], added: [] };
+it("forgets what a meeting has shown once it closes, but not its questions from the floor", () => {
   const during: readonly PageEvent[] = [
-    meeting(1),
-    { kind: "arranged", arrangement },
+    meeting,
+    begin(1),
     ...["why", "how"].map((key): PageEvent => ({ kind: "askedFromFloor", key, at: "a" })),
     { kind: "proceeded", change: { shown: ["a"] } },
     { kind: "proceeded", change: { isMinuted: true } },
     { kind: "clockRestarted", now: 7 },
   ];
-  const kept = { arrangement, askedAt: { why: "a", how: "a" }, meetingStartedAt: 7 };
+  const kept = { askedAt: { why: "a", how: "a" }, meetingStartedAt: 7 };
   const reloaded = initialState(content, parseSavedState(toSavedState(after(...during))), 20);
   expect(reloaded).toMatchObject({ ...kept, proceedings: { shown: ["a"], isMinuted: true } });
   expect(after(...during, closed)).toMatchObject({ ...kept, proceedings: { shown: [], isMinuted: false } });

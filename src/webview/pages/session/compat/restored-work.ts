@@ -16,7 +16,8 @@ export function storeRestoredWork({ fullPath }: State, actions: Actions, saved: 
   for (const [index, target] of (saved?.marginTurns ?? []).entries())
     actions.updateProgress((before) => withStoredRun(before, { id: Date.now() + index, target }, target));
   const { arrangement } = saved ?? {};
-  if (arrangement) actions.updateProgress((before) => ({ ...before, talk: { ...talkOf(arrangement), ...before.talk } }));
+  if (arrangement)
+    actions.updateProgress((before) => ({ ...before, talk: { ...talkOf(arrangement), ...before.talk } }));
   // Such a paper used to have a page of notes, on which one may have been left open.
   if (fullPath.isBarePaper) actions.notes.saveAll();
 }

@@ -5,6 +5,7 @@ import { HOLD, packetKey } from "../../kernel/timing";
 import { allLinks, cutOn, type Link, mayCrash, type Packet } from "../../kernel/world";
 import { faultParameters } from "../fault-parameters";
 import type { Lab, Parameter } from "../lab";
+import { isUserLab } from "../user-lab";
 import type { Move, PlayFault } from "../contract/contract";
 import { worldAt } from "../lab-play";
 import { isPossible, type LabPosition, mayCut, moveOf, offeredRequests } from "./moves";
@@ -20,10 +21,24 @@ export function toleratedFaults({ run: { model } }: LabPosition, waived: readonl
     .filter((fault) => fault !== "pause" || model.hasTimers || model.readsClocks);
 }
 
-function faultsAt({ lab, setup, run: { model }, faults: chosen }: OfferPosition, node: NodeId): readonly PlayFault[] {
+/** Returns the faults that a run's budget allows, and delays, which every run may have. */
+function modelledFaults({ model }: LabPosition["run"], node: NodeId): readonly PlayFault[] {
+  const { budget } = model.init;
+  return playFaults.filter((fault) => {
+    if (fault === "delay") return true;
+    if (fault === "isolate" || fault === "cut") return budget.cut + budget.oneWayCut > 0;
+    if (fault === "pause") return budget.crash > 0 && (model.hasTimers || model.readsClocks);
+    return budget[fault] > 0 && (fault !== "crash" || mayCrash(model, node));
+  });
+}
+
+function faultsAt({ lab, setup, run, faults: chosen }: OfferPosition, node: NodeId): readonly PlayFault[] {
+  const { model } = run;
   if (chosen && !lab.presenter.alone) return chosen;
   const declared = lab.play.faults(node, setup);
   if (declared || lab.presenter.alone) return declared ?? [];
+  // Surviving a fault that it was never checked against would suggest that the protocol tolerates it.
+  if (isUserLab(lab)) return modelledFaults(run, node);
   const faults: PlayFault[] = ["isolate", "cut", "drop", "delay"];
   if (mayCrash(model, node)) faults.push("crash");
   // Without timers or clocks, a pause is indistinguishable from slow messages.

@@ -14,7 +14,7 @@ interface ScenarioPosition extends RunPosition {
 const ownRuns = new WeakMap<Scenario, { readonly run: Recording; readonly script: ScriptRunner }>();
 
 /** Returns the run of an unmodified scenario, computed at least as far as `length`. Callers must not extend it. */
-function ownRunOf(lab: Lab, scenario: Scenario, length = Infinity): Recording {
+export function ownRunOf(lab: Lab, scenario: Scenario, length = Infinity): Recording {
   const { run, script } = getOrInsert(ownRuns, scenario, () => ({
     run: openScenario(lab, scenario, setupFor(lab, scenario)),
     script: new ScriptRunner(scenario),

@@ -20,7 +20,7 @@ export interface JudgedObservation extends Observation {
 }
 
 /** No observation is wrong in a run that violates no invariant, whatever the simulation reports. */
-function observationsAt({ lab, setup, run }: ScenarioRun, cursor: number): readonly JudgedObservation[] {
+function observationsAt({ lab, setup, run }: Omit<ScenarioRun, "scenario">, cursor: number): readonly JudgedObservation[] {
   const observations = lab.ending?.observe({ run, setup, from: 0, cursor }) ?? [];
   const isViolated = run.violations().some(({ step }) => step <= cursor);
   return observations.map((one) => (one.isWrong && !isViolated ? { ...one, isWrong: false, isMishap: true } : one));
@@ -47,7 +47,7 @@ export function observedAt(played: EndedRun, who: string): number {
  * Returns at most two observations, in the reader's words: the first, and the first wrong one or else the last. In a
  * run that `isStuck`, waiting is the harm.
  */
-export function endingOf(played: EndedRun, isStuck = false): readonly JudgedObservation[] {
+export function endingOf(played: Omit<EndedRun, "scenario">, isStuck = false): readonly JudgedObservation[] {
   const { presenter } = played.lab;
   const all = observationsAt(played, played.to).map((one) =>
     isStuck && one.isWaiting ? { ...one, isWrong: true } : one,

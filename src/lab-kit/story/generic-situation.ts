@@ -5,6 +5,8 @@ import { worldAt } from "../lab-play";
 import type { Outlook } from "../contract/contract";
 import { repairOf, subjectIs } from "../public/kit-waits";
 import { type AnyWorld, PublicWorld } from "../public/traces";
+import { isUserLab } from "../user-lab";
+import { describeEnding, endingOf } from "./ending";
 import { type JudgedPosition, violationsUpTo } from "./violations";
 
 export const isFault = ({ type }: NetAction<unknown>): boolean =>
@@ -53,12 +55,14 @@ export function genericWait(position: JudgedPosition): Outlook | undefined {
   return headline === undefined ? undefined : { headline, detail, tone: "warning", offer };
 }
 
-/** Reports a goal that was reached in state `since` or later, or else the faults in force. */
+/** Reports a goal that was reached in state `since` or later, or else the faults in force, or what people hold. */
 export function genericSituation(position: JudgedPosition, since: number): Outlook {
   const { lab, run, cursor, verdicts = run.verdicts() } = position;
   const offer = repairOf(new PublicWorld(worldAt(position) as AnyWorld));
   const broken = violationsUpTo(position).at(-1)?.property;
-  const detail = broken ? `“${broken.title}” was violated earlier.` : "No invariant has been violated in this run.";
+  const held = isUserLab(lab) && !broken ? describeEnding(endingOf({ ...position, to: cursor })) : "";
+  const verdict = broken ? `“${broken.title}” was violated earlier.` : "No invariant has been violated in this run.";
+  const detail = held || verdict;
   const goal = run.model.properties.findLast(({ kind }, index) => {
     const at = verdicts[index]?.decidedAt ?? -1;
     return kind === "reachable" && since <= at && at <= cursor;
@@ -66,5 +70,5 @@ export function genericSituation(position: JudgedPosition, since: number): Outlo
   if (goal) return { headline: `The run has reached “${goal.title}”.`, detail, offer };
   const faults = faultClauses(position);
   if (faults.length > 0) return { headline: `${joinList(faults)}.`, detail, tone: "warning", offer };
-  return lab.presenter.alone ? { headline: detail } : { headline: "Every node is running and connected.", detail };
+  return lab.presenter.alone || held ? { headline: detail } : { headline: "Every node is running and connected.", detail };
 }

@@ -1,7 +1,8 @@
 // Chooses a scenario's *poster*: the still image and the question that are shown before it is played.
 import { getOrInsert } from "../../base/maps";
 import type { Recording } from "../../kernel/recording";
-import type { Scenario } from "../lab";
+import type { ProtocolRule, Scenario } from "../lab";
+import { isUserLab } from "../user-lab";
 import { diagramOfRun } from "./diagram-of-run";
 import { type Framing, posterKeyframe } from "./keyframes";
 import type { Keyframe } from "../../views/diagram/keyframe";
@@ -22,9 +23,18 @@ function askedAt({ run, scenario }: Story): number {
   return first;
 }
 
+/** In a user's simulation, returns the state after the first step that cites the earliest rule that any step cites. */
+function firstDecision({ lab, run }: Story): number | undefined {
+  if (!isUserLab(lab)) return undefined;
+  const citing = ({ id }: ProtocolRule): number =>
+    run.events.findIndex(({ explanations }) => explanations.some(({ rule }) => rule === id)) + 1;
+  return lab.rules.map(citing).find((state) => state > 0);
+}
+
 /**
  * Returns the poster's state: the scenario's choice, but never one that reveals the answer to a prediction. It
- * defaults to the state at the prediction, or else to the named step with the most coloured shapes.
+ * defaults to the state at the prediction, or to the one in which a rule first decides, or else to the named step with
+ * the most coloured shapes.
  */
 export function posterCursor(story: Story): number {
   const { run, scenario } = story;
@@ -33,7 +43,7 @@ export function posterCursor(story: Story): number {
   const chosen = typeof scenario.poster === "number" ? Math.min(scenario.poster, run.length) : named;
   return asked > 0
     ? Math.min(asked, chosen ?? asked)
-    : (chosen ?? getOrInsert(richestStates, run, () => richestKeyState(story)));
+    : (chosen ?? firstDecision(story) ?? getOrInsert(richestStates, run, () => richestKeyState(story)));
 }
 
 export function posterOf(story: Story, framing: Framing): Keyframe {

@@ -160,6 +160,10 @@ export function changedSettings({ study, finding, settings }: StudyState): reado
 export const questionOf = ({ question, title }: StudyFinding): string | undefined =>
   question ?? (title.endsWith("?") ? title : undefined);
 
+/** Returns words for the view that are true of it. The finding's title may be a verdict on its own settings. */
+export const headingOf = (state: StudyState): string =>
+  questionOf(state.finding) ?? (matchesFinding(state) ? state.finding.title : state.study.title);
+
 /** Returns the target for sharing: the finding, and the settings that differ from it. */
 export function shareTargetOf(state: StudyState): LabTarget {
   const { host, study, finding, settings, seed } = state;

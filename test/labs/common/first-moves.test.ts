@@ -404,7 +404,7 @@ describe.each(
       expect(outcome(pick(asking(), label)).text).toContain(
         label === answer
           ? "You were right."
-          : `You said “${label}”${id === "rollout" ? `, but the answer is “${answer}”` : ""}.`,
+          : `You said “${label}”.`,
       );
   });
 

@@ -90,7 +90,10 @@ const firstMoves: FirstMoves<RolloutTypes> = [
       title: "The office no longer knows field 2",
       text: "The shop still runs the old code, and needs the discount. What becomes of that field when the office edits the order and saves it?",
       move: move("save"),
-      options: [fates.lost, fates.kept],
+      options: [
+        { label: fates.lost, reply: "Then one save at the office would cost the shop its discount." },
+        fates.kept,
+      ],
     },
   ({ stateOf, played }) => {
     const isUnaware = (state: State): boolean => isShopBehind(state) && !hasField(state.office, "discount");

@@ -1,48 +1,37 @@
-// The lesson of a simulation that declares no `firstMoves`. It walks through a scenario: the user makes its requests
-// and faults, the clock also stops at its key steps and questions, and its claim is the conclusion.
-import { getOrInsert } from "../../base/maps";
+// Walks through a scenario as a part of a lesson. The clock stops at its questions and at a few of its requests, faults
+// and named steps, and its claim is the conclusion.
 import { joinList } from "../../base/text";
-import { deepEqual } from "../../kernel/canonical";
 import type { RunSetup } from "../../kernel/model";
-import { formatPhrase } from "../../views/presenter";
-import type { Prompt } from "../contract/contract";
+import type { Prompt, PromptOption } from "../contract/contract";
 import type { Lab, Scenario } from "../lab";
-import type { Route } from "../lab-play";
-import { isPossible, type LabPosition, moveOf } from "../moves/moves";
 import { ScriptRunner } from "../runs/script-runner";
 import { openScenario } from "../settings";
-import { accountText, describeState } from "../story/describe-state";
+import { describeEnding, endingOf } from "../story/ending";
 import { splitSentences } from "../story/poster";
 import { firstMatchingSteps } from "../story/step-search";
-import { stepSummaryOf } from "../story/step-summary";
-import { lessonStart, playSetup, stepsBefore } from "./starting-point";
-
-type ScenarioPosition = LabPosition & { readonly scenario: Scenario };
-
-interface Walkthrough {
-  readonly route: Route;
-  /** The prompts in order, each with the state that it describes. The last one is at the end of the route. */
-  readonly stops: readonly { readonly at: number; readonly prompt: Prompt }[];
-}
+import type { ScenarioRun } from "../story/story";
+import { noErrorsPropertyId } from "../user-lab";
+import { isUsersStep, type LessonPart, moveAt, partAlong, stepsBetween } from "./lesson-part";
+import { addedTo, highlightsIn, keyTitleOf, paragraphs, sentences, situationAt, stepWords, tellSteps } from "./narrator";
 
 /** A longer scenario is cut off, and so has no claim. */
 const STEPS_MAX = 400;
-/** Any further requests and faults happen by themselves. */
-const MOVES_MAX = 10;
-/** A key step that is this close to the end names the conclusion, instead of having a stop of its own. */
-const LAST_STEPS = 2;
+/** The stops between the opening and the conclusion, apart from questions. Everything else happens by itself. */
+const STOPS_MAX = 3;
+/** The sentences of a summary that are about the simulation's controls or scope, and not about the problem. */
+const ASIDE = /^(?:Play|Choose|Compare|Crash|See|Start|Switch|Try)\b|\bleft out\b/i;
 
-/** Returns whether a step is a request or a fault. One of several cuts in a row stands for them all. */
-function isUsersStep({ run }: LabPosition, index: number): boolean {
-  const { type } = run.steps[index]?.action ?? {};
-  if (type === "cut" || type === "heal") return run.steps[index - 1]?.action.type !== type;
-  return type !== "deliver" && type !== "fire" && type !== "drift";
+export interface Question {
+  readonly ask: string;
+  readonly options: readonly PromptOption[];
+  readonly answer: string;
+  readonly reason?: string | undefined;
 }
 
 const asOption = (answer: string): string => answer.replace(/\.$/, "");
 
 /** Returns the scenario's questions by the step that each is about, with the answer that the step bears out. */
-function questionsIn({ run }: LabPosition, { predictions = [] }: Scenario) {
+export function questionsIn({ run, scenario: { predictions = [] } }: ScenarioRun): ReadonlyMap<number, Question> {
   const steps = firstMatchingSteps(run, predictions);
   return new Map(
     predictions.flatMap(({ id, ask, answers }) => {
@@ -51,113 +40,100 @@ function questionsIn({ run }: LabPosition, { predictions = [] }: Scenario) {
       const before = run.worlds[index];
       const after = run.worlds[index + 1];
       const answer = event && before && after && answers.find((one) => one.holds(event, after, before));
-      return answer ? [[index, { ask, options: answers.map(({ text }) => asOption(text)), answer }] as const] : [];
+      if (!answer) return [];
+      const options = answers.map(({ text }) => ({ label: asOption(text), reply: "Here is what happens instead." }));
+      return [[index, { ask, options, answer: asOption(answer.text), reason: answer.reason }] as const];
     }),
   );
 }
 
-const paragraphs = (...texts: readonly (string | undefined)[]): string => texts.filter(Boolean).join("\n\n");
-
-/** Says how things stand, and why. It avoids the sentences that have been `said`, and adds its own to them. */
-function describeStop(
-  at: ScenarioPosition,
-  keyTitle: string | undefined,
-  reason: string | undefined,
-  said: Set<string>,
-) {
-  const { lab, run, cursor } = at;
-  const event = run.events[cursor - 1];
-  const step = event && stepSummaryOf(at, event, lab.presenter);
-  const situation = describeState(at, { isAtRest: false, since: cursor });
-  const what = formatPhrase(step?.phrase ?? [], lab.presenter);
-  const why = reason ?? formatPhrase(step?.reason ?? [], lab.presenter);
-  const news = (text: string): string => {
-    const sentences = splitSentences(text).filter((sentence) => !said.has(sentence));
-    for (const sentence of sentences) said.add(sentence);
-    return sentences.join(" ");
-  };
-  const title = keyTitle ?? ((situation.source !== "generic" && news(situation.headline)) || news(what) || what);
-  return { title, text: news(why) || news(accountText(situation)) || news(what) || accountText(situation) };
-}
-
-/** Concludes a run that has no words of its own with the invariants that it has kept or violated. */
-function verdictsOn({ run }: LabPosition): string {
+/** Concludes a run that has no claim with what it leaves people holding, and the invariants that it has kept. */
+function verdictsOn(played: ScenarioRun): string {
+  const { run } = played;
   const violated = run.violations().map(({ property }) => property);
-  const titles = (isViolated: boolean): string =>
-    joinList(
-      run.model.properties.flatMap(({ id, kind, title }) =>
-        kind === "always" && violated.includes(id) === isViolated ? `“${title}”` : [],
-      ),
-    );
-  if (violated.length > 0) return `This run has violated ${titles(true)}.`;
-  return titles(false) && `${titles(false)} held in this run, which is only one of many that are possible.`;
+  const titles = joinList(
+    run.model.properties.flatMap(({ id, kind, title }) =>
+      kind === "always" && id !== noErrorsPropertyId && violated.includes(id) === violated.length > 0 ? `“${title}”` : [],
+    ),
+  );
+  const verdict =
+    violated.length > 0
+      ? `This run has violated ${titles}.`
+      : titles && `${titles} held in this run, which is only one of many that are possible.`;
+  return sentences(describeEnding(endingOf({ ...played, to: run.length })), verdict);
 }
 
-function derive(lab: Lab, scenario: Scenario, setup: RunSetup, from: number): Walkthrough {
+/** Chooses the states to stop in: around each question, and then before faults and requests that are well spread out. */
+function stopsIn(played: ScenarioRun, from: number, questions: ReadonlyMap<number, Question>): readonly number[] {
+  const { run } = played;
+  const states = stepsBetween(from + 1, run.length).filter((at) => moveAt(played, at));
+  const goesOn = (at: number): boolean => highlightsIn(played, at, run.length).length > 0;
+  const merit = (at: number): number =>
+    Number(keyTitleOf(played, at - 1) !== undefined && goesOn(at)) +
+    (isUsersStep(played, at) ? (run.steps[at]?.action.type === "input" ? 2 : 4) : 0);
+  const asked = states.filter((at) => questions.has(at) || (questions.has(at - 1) && goesOn(at)));
+  const stops = new Set([from, ...asked, run.length]);
+  const score = (at: number): number => merit(at) + Math.log2(Math.min(...stops.values().map((one) => Math.abs(one - at))));
+  const candidates = states.filter((at) => merit(at) > 0);
+  for (let count = Math.max(1, STOPS_MAX - asked.length); count > 0; count--)
+    stops.add(candidates.toSorted((a, b) => score(b) - score(a))[0] ?? from);
+  return [...stops].toSorted((a, b) => a - b);
+}
+
+/** The first part of a lesson begins with the problem. A premise describes a later state, and so comes as a preview. */
+function openingOf(played: ScenarioRun, from: number, isFirst: boolean): Pick<Prompt, "title" | "text"> {
+  const { lab, scenario } = played;
+  const title = scenario.question ?? scenario.title;
+  const problem = isFirst ? splitSentences(lab.summary).filter((one) => !ASIDE.test(one)).join(" ") : "";
+  const { premise = "", watch } = scenario;
+  const scene = sentences(
+    premise && `*In this run:* ${premise}`,
+    addedTo(`${lab.summary} ${premise}`, watch, premise ? "" : situationAt(played, from).headline),
+  );
+  return problem
+    ? { title: "The problem", text: paragraphs(problem, sentences(title, scene)) }
+    : { title, text: scene || "Start the run, and follow the messages in the picture." };
+}
+
+/** Tells what has happened since the previous stop. The title is true of the state at the cursor. */
+function progressOf(played: ScenarioRun, previous: number, at: number, reason: string | undefined, isEnd: boolean) {
+  const steps = highlightsIn(played, previous, at);
+  const last = steps.findLast((index) => index !== previous || keyTitleOf(played, index)) ?? at - 1;
+  const named = keyTitleOf(played, last);
+  const { headline, detail } = situationAt(played, at);
+  const title = named ?? headline ?? "So far";
+  if (reason) return { title, text: reason };
+  const { what, why } = stepWords(played, last);
+  // The reader knows what their own move was.
+  const told = tellSteps(played, steps.filter((index) => index !== previous && index !== last));
+  const news = addedTo(`${title} ${told}`, what, why, isEnd ? "" : headline);
+  return { title, text: sentences(told, news) || (isEnd ? "" : addedTo(title, detail) || what) };
+}
+
+export interface WalkthroughStart {
+  readonly lab: Lab;
+  readonly scenario: Scenario;
+  readonly setup: RunSetup;
+  readonly from: number;
+}
+
+export function walkthroughOf({ lab, scenario, setup, from }: WalkthroughStart, isFirst: boolean): LessonPart {
   const run = openScenario(lab, scenario, setup);
   const isWhole = new ScriptRunner(scenario).prepare(run, from + STEPS_MAX);
-  const at = (cursor: number): ScenarioPosition => ({ lab, scenario, setup, run, from, cursor });
-  const end = at(run.length);
-  const keySteps = firstMatchingSteps(run, scenario.moments);
-  const keyTitleAt = (state: number) => scenario.moments.find(({ id }) => keySteps.get(id) === state - 1)?.title;
-  const questions = questionsIn(end, scenario);
-  const usersSteps = [...run.steps.keys()].filter((index) => index >= from && isUsersStep(end, index));
-  const route = run.steps.map((step, index) => {
-    const isStop =
-      index === from ||
-      usersSteps.slice(0, MOVES_MAX).includes(index) ||
-      (index > from && (questions.has(index) || questions.has(index - 1))) ||
-      (index > from && index < run.length - LAST_STEPS && keyTitleAt(index) !== undefined);
-    const move = isStop ? moveOf(at(index), [step.action]) : undefined;
-    return { step, move: move && isPossible(at(index), move) ? move : undefined, before: undefined };
-  });
-  const said = new Set<string>();
-  const answerAt = (state: number) => questions.get(state - 1)?.answer;
-  const optionAt = (state: number) => (answerAt(state) ? asOption(answerAt(state)?.text ?? "") : undefined);
-  const stops = route.flatMap(({ move }, index) => {
-    if (!move) return [];
-    const question = questions.get(index);
+  const played = { lab, scenario, setup, run };
+  const questions = questionsIn(played);
+  const conclusion = (isWhole && scenario.shows(run) && scenario.claim) || verdictsOn(played);
+  const stops = stopsIn(played, from, questions).map((at, nth, states) => {
+    const previous = states[nth - 1];
+    const answered = previous === undefined ? undefined : questions.get(previous);
+    const isEnd = at === run.length;
     const { title, text } =
-      index === from
-        ? { title: scenario.question ?? scenario.title, text: scenario.watch || lab.summary || lab.title }
-        : describeStop(at(index), keyTitleAt(index), answerAt(index)?.reason, said);
-    const prompt: Prompt = {
-      title,
-      text: paragraphs(text, question?.ask),
-      move,
-      label: index === from || isUsersStep(end, index) ? undefined : "See what happens next",
-      options: question?.options,
-      answer: optionAt(index),
-    };
-    return { at: index, prompt };
+      previous === undefined
+        ? openingOf(played, from, isFirst)
+        : progressOf(played, previous, at, answered?.reason, isEnd && conclusion !== "");
+    const { ask, options } = questions.get(at) ?? {};
+    const label = isUsersStep(played, at) ? undefined : nth === 0 ? "Start the run" : "See what happens next";
+    return { at, prompt: { title, text: paragraphs(text, isEnd ? conclusion : ask), label, options, answer: answered?.answer } };
   });
-  const lastTitle = Array.from({ length: LAST_STEPS + 1 }, (_, back) => keyTitleAt(run.length - back)).find(Boolean);
-  const claim = isWhole && scenario.shows(run) ? scenario.claim : "";
-  const { title, text } = describeStop(end, lastTitle, answerAt(run.length)?.reason, said);
-  const closing = {
-    title,
-    text: claim
-      ? paragraphs(answerAt(run.length)?.reason, claim)
-      : lab.situation(end, true)
-        ? text
-        : verdictsOn(end) || text,
-    answer: optionAt(run.length),
-  };
-  return { route, stops: [...stops, { at: run.length, prompt: closing }] };
-}
-
-const starts = new WeakMap<Lab, { readonly setup: RunSetup; readonly from: number }>();
-const walkthroughs = new WeakMap<Lab, Walkthrough>();
-
-/** Returns the walkthrough that a turn without a challenge follows, if it began where that does. */
-export function walkthroughOf(turn: ScenarioPosition): Walkthrough | undefined {
-  const { lab, scenario } = turn;
-  if (lab.play.firstMoves || lessonStart(lab).scenario.id !== scenario.id) return undefined;
-  const { setup, from } = getOrInsert(starts, lab, () => {
-    const usual = playSetup(lab, scenario, {});
-    return { setup: usual, from: stepsBefore(lab, lessonStart(lab), usual).length };
-  });
-  return turn.from === from && deepEqual(turn.setup, setup)
-    ? getOrInsert(walkthroughs, lab, () => derive(lab, scenario, setup, from))
-    : undefined;
+  return partAlong(played, "Try one more case", stops);
 }

@@ -24,6 +24,8 @@ export interface SavedTurn {
   readonly options?: readonly (readonly [number, string])[] | undefined;
   /** The options that were played out and taken back, in the same form. */
   readonly deadEnds?: readonly (readonly [number, string])[] | undefined;
+  /** The options that were picked in each earlier part of the lesson, if the run is that of a later part. */
+  readonly earlierParts?: readonly (readonly string[])[] | undefined;
   readonly challenge?: string | undefined;
   /** The steps of the counterexample that sets the challenge, if the simulation does not define it. */
   readonly route?: readonly TimedStep[] | undefined;

@@ -485,10 +485,10 @@ it("keeps the idea of logical clocks after a further tick", () => {
 
 describe.each(testedRows(ideas))("%s", (id, pattern, holds) => {
   function expectIdea(state: TurnState): void {
-    const { title, text, tone } = outcome(state);
+    const { title, text } = outcome(state);
     const words = `${title}. ${text.replaceAll("\n\n", " ")}`;
     expect(words).toMatch(pattern);
-    expect([tone, holds(state.mode.turn, ...pattern.exec(words)!.slice(1))], words).toEqual(["won", true]);
+    expect([showsIdea(state.mode.turn), holds(state.mode.turn, ...pattern.exec(words)!.slice(1))], words).toEqual([true, true]);
   }
 
   it("reaches its idea within a dozen moves, and is not done before", () => {

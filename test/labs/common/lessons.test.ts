@@ -5,7 +5,8 @@ import type { Lab } from "../../../src/lab-kit/lab";
 import { findBlockingRule } from "../../../src/lab-kit/play/blocking-rule";
 import { listedChallenges } from "../../../src/lab-kit/play/challenges";
 import { isDeadEnd } from "../../../src/lab-kit/play/choices";
-import { promptAt, showsIdea, verdictOnPrediction } from "../../../src/lab-kit/play/first-moves";
+import { promptAt, verdictOnPrediction } from "../../../src/lab-kit/play/first-moves";
+import { contrastCaptions } from "../../../src/lab-kit/play/decision-question";
 import { passagesOf } from "../../../src/lab-kit/play/passages";
 import { saveTurn } from "../../../src/lab-kit/play/saved-turn";
 import { replayWithSlider, sliderAt } from "../../../src/lab-kit/play/slider";
@@ -17,6 +18,7 @@ import { openPage, openTarget, openTurn } from "../../../src/webview/player/stat
 import { isPlaying } from "../../../src/webview/player/state/playback";
 import type { TurnState } from "../../../src/webview/player/state/player-state";
 import { type Offer, outcomeOf } from "../../../src/webview/player/turn/outcome";
+import { endsLesson } from "../../../src/webview/player/turn/records";
 import { type TurnEvent, update } from "../../../src/webview/player/turn/state";
 import { labTarget } from "../../../src/wire/run";
 import { labFrom, template } from "../../own-lab";
@@ -45,7 +47,7 @@ function articleOf({ mode: { turn }, lab }: TurnState): readonly string[] {
 /** Returns the states of a lesson in which the reader always presses the button at this index, or else the first. */
 function play(lab: Lab, index: number): readonly TurnState[] {
   const states = [open(lab)];
-  for (let state = states[0]!; !showsIdea(state.mode.turn) && states.length < 25; states.push(state))
+  for (let state = states[0]!; !endsLesson(state.mode.turn) && states.length < 25; states.push(state))
     state = press(state, buttons(state).at(index) ?? buttons(state)[0]!);
   return states;
 }
@@ -68,8 +70,59 @@ function reload({ lab, scenario, setup, mode: { turn } }: TurnState): TurnState 
 }
 
 it.each(testedRows(labs.map(({ id }) => [id] as const)))("%s's buttons lead to the end of its lesson", (id) => {
-  const end = expectWholeLesson(findLab(id)!, 0).at(-1)!;
+  const lab = findLab(id)!;
+  const states = expectWholeLesson(lab, 0);
+  const end = states.at(-1)!;
   expect(buttons(end).map(({ label }) => label)).toEqual(["Now break it"]);
+  expect(articleOf(reload(end))).toEqual(articleOf(end));
+  // Of these two, no scenario fails without a rule.
+  if (["ledger", "transactions"].includes(id)) return;
+  expect(states.some((state) => buttons(state).length > 1), "it asks a question").toBe(true);
+});
+
+describe.each(testedRows([["flp", "two"], ["mapreduce", "redoMaps"], ["cleaner", "successor"]] as const))(
+  "the derived part of %s's lesson",
+  (id, ruleId) => {
+    const lab = findLab(id)!;
+    const rule = lab.rules.find((one) => one.id === ruleId)!;
+    const lacksRule = ({ setup }: TurnState) => setup.off.includes(ruleId);
+    const isHarmed = ({ mode: { turn } }: TurnState) => turn.run.violations().length > 0;
+
+    it("asks, then shows the harm without the rule, and then the same scenario with it", () => {
+      const states = play(lab, 0);
+      const asked = states.findIndex((state) => lacksRule(state) && buttons(state).length > 1);
+      const harmed = states.findLastIndex(lacksRule);
+      const [stated, spared] = states.slice(harmed + 1);
+      expect([isHarmed(states[asked]!), asked < harmed, isHarmed(states[harmed]!)]).toEqual([false, true, true]);
+      expect(outcome(stated!).text).toContain(rule.statement);
+      expect([spared!.scenario, isHarmed(spared!)]).toEqual([states[harmed]!.scenario, false]);
+      expect(states.slice(0, -1).filter(({ mode }) => endsLesson(mode.turn))).toEqual([]);
+      expect(states[harmed]!.mode.turn.won).toEqual(states.find(lacksRule)!.mode.turn.won);
+    });
+
+    it("has one right answer, and replies to the others", () => {
+      const asking = play(lab, 0).find((state) => lacksRule(state) && buttons(state).length > 1)!;
+      const verdicts = buttons(asking).map((offer) => verdictOnPrediction(press(asking, offer).mode.turn)!);
+      expect(verdicts.filter(({ reply }) => reply === "")).toEqual([expect.objectContaining({ isWrong: false })]);
+    });
+
+    it("keeps the reader's answers and place after a reload, and starts over within its part", () => {
+      const picked = ({ mode }: TurnState) => passagesOf(mode.turn, lab.presenter).map(({ made }) => made?.option);
+      const states = play(lab, -1);
+      for (const state of states)
+        expect([outcome(reload(state)), picked(reload(state))]).toEqual([outcome(state), picked(state)]);
+      const restarted = update(states.findLast(lacksRule)!, { kind: "start over" });
+      expect(articleOf(restarted)).toEqual(articleOf(states.find(lacksRule)!));
+    });
+  },
+);
+
+it.each([
+  ["P1 hears tea, and abstains.", "P1 hears tea, and votes.", "P1 hears tea", ["P1 abstains", "P1 votes"]],
+  ["A times out. It retries.", "A times out.", "A times out", ["It retries", "Nothing more"]],
+  ["B stores €1 and €2.", "B stores €1 and €3.", "", ["B stores €1 and €2", "B stores €1 and €3"]],
+])("a derived question contrasts “%s” with “%s”", (one, other, stem, rests) => {
+  expect(contrastCaptions([one, other])).toEqual({ stem, rests });
 });
 
 describe.each(
@@ -171,7 +224,7 @@ describe("a simulation without a lesson or goals of its own", () => {
   it("walks through its opening scenario from the start, and concludes with its claim", () => {
     const states = expectWholeLesson(bare, 0);
     expect(states[0]!.cursor).toBe(0);
-    expect(articleOf(states.at(-1)!).at(-1)).toContain(states[0]!.scenario.claim);
+    expect(articleOf(states.at(-1)!).join()).toContain(states[0]!.scenario.claim);
     expect(articleOf(reload(states.at(-1)!))).toEqual(articleOf(states.at(-1)!));
   });
 
@@ -179,13 +232,13 @@ describe("a simulation without a lesson or goals of its own", () => {
     const own = labFrom({ "own.lab.ts": template(name) });
     expect(expectWholeLesson(own, 0).length).toBeGreaterThan(1);
     expect([listedChallenges(own).length, own.thrown()]).toEqual([own.rules.length, undefined]);
-    expect(articleOf(play(own, 0).at(-1)!).at(-1)).toMatch(/held in this run/);
+    expect(articleOf(play(own, 0).at(-1)!).join()).toMatch(/held in this run/);
   });
 
   it("draws no conclusion that its run does not bear out", () => {
     const doubted = { ...bare, scenarios: bare.scenarios.map((one) => ({ ...one, shows: () => false })) };
     const end = expectWholeLesson(doubted, 0).at(-1)!;
-    expect(articleOf(end).join()).not.toContain(end.scenario.claim);
+    expect(articleOf(end).join()).not.toContain(open(bare).scenario.claim);
   });
 
   it("has a goal for each rule that protects an invariant, which starts with that rule off", () => {

@@ -123,7 +123,7 @@ describe.each([
       await playerOf(one.title)
         .locator(index === 0 ? ".stage" : ".notices .notice")
         .waitFor();
-      await lab.page.locator(`.player[data-step="${cursor}"] .outcome.is-won`).waitFor();
+      await lab.page.locator(`.player[data-step="${cursor}"] .outcome:is(.is-won, .is-guided)`).waitFor();
       await press(".notices [aria-label=Dismiss]");
       await check(id, `won-${challenge}`);
     }

@@ -16,5 +16,5 @@ export function neededDisclosure(state: PlayerState): Disclosure {
   const turn = turnIn(state);
   const usesTool = state.view.kind !== "run" || state.side !== undefined || isInspecting(state);
   if (!turn || usesTool || !followsLesson(turn)) return "all";
-  return turn.cursor === turn.from && !latestMove(turn) ? "opening" : "lesson";
+  return turn.cursor === turn.from && !latestMove(turn) && !turn.earlier ? "opening" : "lesson";
 }

@@ -1,0 +1,57 @@
+// Leads a turn from one part of its lesson to the next.
+import type { Lab } from "../lab";
+import { isInLesson, promptAt, showsIdea } from "./first-moves";
+import type { LessonPart } from "./lesson-part";
+import { laterParts } from "./lesson-plan";
+import { beginTurn, startLesson } from "./start";
+import { act, advance, isAtRest, movesOf, truncate, type Turn } from "./turn";
+
+/** Returns the part that follows, if the turn is at the end of one. */
+export const nextPartOf = (turn: Turn): LessonPart | undefined =>
+  showsIdea(turn) ? laterParts(turn.lab)[turn.earlier?.length ?? 0] : undefined;
+
+/** Begins the part that follows the `earlier` ones. It shows its harm on purpose, so no goal can be won in it. */
+function beginPart(lab: Lab, earlier: readonly Turn[]): Turn | undefined {
+  const part = laterParts(lab)[earlier.length - 1];
+  if (!part) return undefined;
+  const turn = beginTurn({ ...part, run: part.run.fork(part.from), cursor: part.from });
+  return { ...turn, earlier, eligible: [], won: earlier.at(-1)?.won ?? [] };
+}
+
+export const beginNextPart = (turn: Turn): Turn =>
+  (nextPartOf(turn) && beginPart(turn.lab, [...(turn.earlier ?? []), truncate(turn)])) ?? turn;
+
+/** Returns the start of the turn's part, unless that is the first. */
+export const restartPart = (turn: Turn): Turn | undefined =>
+  turn.earlier && isInLesson(turn) ? beginPart(turn.lab, turn.earlier) : undefined;
+
+/** Returns the options that the user picked in a turn. */
+export const pickedOptions = (turn: Turn): readonly string[] => movesOf(turn).flatMap(({ option }) => option ?? []);
+
+/** A part that is longer than this goes round in circles. */
+const PART_STEPS_MAX = 1000;
+
+/** Makes each move that a part suggests, with the options that were picked. */
+function finishPart(start: Turn, picked: readonly string[]): Turn {
+  let turn = start;
+  let followed: number | undefined;
+  while (!showsIdea(turn) && turn.cursor - start.cursor < PART_STEPS_MAX) {
+    const { move, step, options = [] } = promptAt(turn) ?? {};
+    const isDue = move && (step !== followed || isAtRest(turn));
+    const next = isDue ? act(turn, move, 0, options.find(({ label }) => picked.includes(label))?.label) : advance(turn);
+    if (next === turn) break;
+    if (isDue) followed = step;
+    turn = next;
+  }
+  return turn;
+}
+
+/** Plays a lesson's first parts again, given the options that were picked in each. */
+export function replayParts(lab: Lab, picks: readonly (readonly string[])[]): readonly Turn[] {
+  const earlier: Turn[] = [];
+  for (const picked of picks) {
+    const start = earlier.length === 0 ? startLesson(lab) : beginPart(lab, [...earlier]);
+    if (start) earlier.push(finishPart(start, picked));
+  }
+  return earlier;
+}

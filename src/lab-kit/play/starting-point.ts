@@ -17,9 +17,7 @@ export function startingPoint(lab: Lab, reference = lab.play.from): StartingPoin
   const [id, step] = reference?.split("#") ?? [];
   const scenario = id === undefined ? openingScenario(lab) : lab.scenarios.find((one) => one.id === id);
   if (!scenario) throw new Error(`${lab.title} has no scenario “${id}”.`);
-  // A simulation that does not provide for free play may allow each request only once.
-  const isUnprepared = id === undefined && !lab.play.firstMoves && lab.play.challenges.length === 0;
-  return { scenario, step: isUnprepared ? "0" : step };
+  return { scenario, step };
 }
 
 /** A lesson that is derived from a scenario cannot start at its end. */

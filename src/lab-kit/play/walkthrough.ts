@@ -73,7 +73,7 @@ function stopsIn(played: ScenarioRun, from: number, questions: ReadonlyMap<numbe
     (isUsersStep(played, at) ? (run.steps[at]?.action.type === "input" ? 2 : 4) : 0);
   const asked = states.filter((at) => questions.has(at) || (questions.has(at - 1) && goesOn(at)));
   const stops = new Set([from, ...asked, run.length]);
-  const score = (at: number): number => merit(at) + Math.log2(Math.min(...stops.values().map((one) => Math.abs(one - at))));
+  const score = (at: number): number => merit(at) + Math.log2(Math.min(...Array.from(stops, (one) => Math.abs(one - at))));
   const candidates = states.filter((at) => merit(at) > 0);
   for (let count = Math.max(1, STOPS_MAX - asked.length); count > 0; count--)
     stops.add(candidates.toSorted((a, b) => score(b) - score(a))[0] ?? from);
@@ -132,7 +132,7 @@ export function walkthroughOf({ lab, scenario, setup, from }: WalkthroughStart, 
         ? openingOf(played, from, isFirst)
         : progressOf(played, previous, at, answered?.reason, isEnd && conclusion !== "");
     const { ask, options } = questions.get(at) ?? {};
-    const label = isUsersStep(played, at) ? undefined : nth === 0 ? "Start the run" : "See what happens next";
+    const label = isUsersStep(played, at) || nth === 0 ? undefined : "See what happens next";
     return { at, prompt: { title, text: paragraphs(text, isEnd ? conclusion : ask), label, options, answer: answered?.answer } };
   });
   return partAlong(played, "Try one more case", stops);

@@ -13,6 +13,7 @@ import { replayWithSlider, sliderAt } from "../../../src/lab-kit/play/slider";
 import { startChallenge } from "../../../src/lab-kit/play/start";
 import { act, isAtRest, latestMove } from "../../../src/lab-kit/play/turn";
 import { shortRun } from "../../../src/lab-kit/runs/write-run";
+import { violationsUpTo } from "../../../src/lab-kit/story/violations";
 import { findLab, labs } from "../../../src/labs/index";
 import { openPage, openTarget, openTurn } from "../../../src/webview/player/state/opening";
 import { isPlaying } from "../../../src/webview/player/state/playback";
@@ -86,7 +87,7 @@ describe.each(testedRows([["flp", "two"], ["mapreduce", "redoMaps"], ["cleaner",
     const lab = findLab(id)!;
     const rule = lab.rules.find((one) => one.id === ruleId)!;
     const lacksRule = ({ setup }: TurnState) => setup.off.includes(ruleId);
-    const isHarmed = ({ mode: { turn } }: TurnState) => turn.run.violations().length > 0;
+    const isHarmed = ({ mode: { turn } }: TurnState) => violationsUpTo(turn).length > 0;
 
     it("asks, then shows the harm without the rule, and then the same scenario with it", () => {
       const states = play(lab, 0);

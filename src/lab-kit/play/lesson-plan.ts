@@ -1,9 +1,7 @@
-// Plans a lesson. The first part shows the normal case, in the author's words if there are any. Unless those make a whole
-// lesson, a rule's danger follows, and then a scenario that asks a question or else a second rule.
+// Plans the parts that follow a lesson's first, which shows the normal case. Unless an author has written a whole lesson,
+// a rule's danger comes next, and then a scenario that asks a question, or else a second rule.
 import { memoize } from "../../base/maps";
-import { deepEqual } from "../../kernel/canonical";
-import type { Lab, ProtocolRule, Scenario } from "../lab";
-import type { LabPosition } from "../moves/moves";
+import type { Lab, ProtocolRule } from "../lab";
 import { ScriptRunner } from "../runs/script-runner";
 import { openScenario, rulesInUse, setupFor } from "../settings";
 import type { EndedRun } from "../story/ending";
@@ -13,7 +11,7 @@ import { decisionQuestion } from "./decision-question";
 import { type LessonPart, moveAt } from "./lesson-part";
 import { paragraphs, sentences, stepWords } from "./narrator";
 import { promiseOf, ruleParts } from "./rule-parts";
-import { lessonStart, playSetup, stepsBefore } from "./starting-point";
+import { lessonStart } from "./starting-point";
 import { questionsIn, walkthroughOf } from "./walkthrough";
 
 /** An author's lesson with more steps than this stands alone. */
@@ -118,18 +116,3 @@ export const laterParts = memoize((lab: Lab): readonly LessonPart[] => {
   ];
   return parts.map((part) => (part === parts.at(-1) && !another ? withSummary(part, pairs) : part));
 });
-
-const firstPart = memoize((lab: Lab): LessonPart => {
-  const start = lessonStart(lab);
-  const setup = playSetup(lab, start.scenario, {});
-  return walkthroughOf({ lab, scenario: start.scenario, setup, from: stepsBefore(lab, start, setup).length }, true);
-});
-
-type LessonPosition = LabPosition & { readonly scenario: Scenario; readonly earlier?: readonly unknown[] | undefined };
-
-/** Returns the derived part that a turn without a challenge follows, if it began where that does. */
-export function partOf({ lab, scenario, setup, from, earlier = [] }: LessonPosition): LessonPart | undefined {
-  if (earlier.length === 0 && (lab.play.firstMoves || lessonStart(lab).scenario.id !== scenario.id)) return undefined;
-  const part = earlier.length === 0 ? firstPart(lab) : laterParts(lab)[earlier.length - 1];
-  return part?.scenario.id === scenario.id && part.from === from && deepEqual(part.setup, setup) ? part : undefined;
-}

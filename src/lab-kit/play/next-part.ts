@@ -1,5 +1,6 @@
 // Leads a turn from one part of its lesson to the next.
 import type { Lab } from "../lab";
+import { partOf } from "./current-part";
 import { isInLesson, promptAt, showsIdea } from "./first-moves";
 import type { LessonPart } from "./lesson-part";
 import { laterParts } from "./lesson-plan";
@@ -15,7 +16,7 @@ function beginPart(lab: Lab, earlier: readonly Turn[]): Turn | undefined {
   const part = laterParts(lab)[earlier.length - 1];
   if (!part) return undefined;
   const turn = beginTurn({ ...part, run: part.run.fork(part.from), cursor: part.from });
-  return { ...turn, earlier, eligible: [], won: earlier.at(-1)?.won ?? [] };
+  return { ...turn, part, earlier, eligible: [], won: earlier.at(-1)?.won ?? [] };
 }
 
 export const beginNextPart = (turn: Turn): Turn =>
@@ -46,12 +47,16 @@ function finishPart(start: Turn, picked: readonly string[]): Turn {
   return turn;
 }
 
-/** Plays a lesson's first parts again, given the options that were picked in each. */
-export function replayParts(lab: Lab, picks: readonly (readonly string[])[]): readonly Turn[] {
+/** Makes a turn play a later part, given the options that were picked in each earlier one, which it plays again. */
+export function resumePart(turn: Turn, picks: readonly (readonly string[])[]): Turn {
+  const { lab } = turn;
+  const part = picks.length > 0 ? laterParts(lab)[picks.length - 1] : undefined;
+  // Another release may have planned the lesson differently.
+  if (!part || !partOf({ ...turn, part })) return turn;
   const earlier: Turn[] = [];
   for (const picked of picks) {
     const start = earlier.length === 0 ? startLesson(lab) : beginPart(lab, [...earlier]);
     if (start) earlier.push(finishPart(start, picked));
   }
-  return earlier;
+  return { ...turn, part, earlier, eligible: [] };
 }

@@ -3,7 +3,7 @@ import { RunError } from "../../kernel/recording";
 import type { SavedTurn, TimedStep } from "../runs/run";
 import type { LabChallenge } from "../lab-play";
 import { moveOf } from "../moves/moves";
-import { pickedOptions, replayParts } from "./next-part";
+import { pickedOptions, resumePart } from "./next-part";
 import { beginTurn, type TurnStart } from "./start";
 import { challengeOf, extendTo, movesOf, rewind, type Turn } from "./turn";
 import { challengesIn, counterexampleChallengeOf } from "./challenges";
@@ -49,7 +49,7 @@ export function restoreTurn(position: TurnStart, saved: SavedTurn): Turn {
   const ends = new Map(saved.moves.filter(([before, after]) => before < after && after <= run.length));
   const options = new Map(saved.options);
   let turn = beginTurn({ ...position, cursor: Math.min(saved.from, run.length) }, challenge);
-  if (saved.earlierParts?.length) turn = { ...turn, earlier: replayParts(lab, saved.earlierParts), eligible: [] };
+  turn = resumePart(turn, saved.earlierParts ?? []);
   const routed = saved.route && challengeAlong(position, saved.route);
   if (routed) turn = { ...turn, challenge: routed.id, eligible: [routed] };
   for (let cursor = turn.cursor; cursor < run.length; cursor = Math.max(turn.cursor, cursor + 1)) {

@@ -260,8 +260,9 @@ function valencyCells(possible: readonly Value[], risks: readonly Risk[]): reado
   return [side(0), cell("open", { ...open, ...PILL }), side(1)];
 }
 
-function ruleLabel({ rules: { equal, two }, settings }: Facts) {
-  if (equal && !two)
+function ruleLabel({ rules: { equal, two }, settings, live, states }: Facts) {
+  // A lesson asks whether one vote should decide, so the label waits until one has.
+  if (equal && !two && (!live || Object.values(states).some(({ decision }) => decision !== null)))
     return label("rule", "Rule turned off: a decision needs two votes", { short: "One vote decides", tone: "strong" });
   if (equal && settings.assumptions === "timeouts")
     return label("rule", "Rule: wait for every live peer, then follow the majority", {

@@ -57,7 +57,7 @@ export const firstMoves: FirstMoves<GrpcTypes> = [
         ...retry,
         title: "The call has failed, but the money is gone",
         text:
-          "Ada is told that the payment failed, and her statement says otherwise. The client cannot see the statement, so it does the obvious thing, and tries again.\n\n" +
+          "Ada is told that the payment failed, and her statement says otherwise. The client cannot see the statement, so it does the obvious thing, and tries again. Each try is a new call, on its own numbered *stream*.\n\n" +
           "Suppose that the server simply carries out every request that it gets. How much will Ada have paid in all?",
         options: [
           { label: amount(0), reply: "That would take a refund, and a call that fails undoes nothing." },
@@ -135,6 +135,7 @@ export const firstMoves: FirstMoves<GrpcTypes> = [
   },
   (view) => {
     const { followsRetry, hasFailed, status, charges, isCalm, earlier } = storyOf(view);
+    const wasCancelled = view.recent.some(({ message }) => message?.type === "RST_STREAM") && view.recent[0]?.kind === "delay";
     return (
       followsRetry &&
       hasFailed &&
@@ -142,7 +143,7 @@ export const firstMoves: FirstMoves<GrpcTypes> = [
       isCalm && {
         title: "The same error, and no charge",
         text:
-          `The call ends in ${status}, but this time the card has not been charged. The client still cannot see the statement, so it retries with the same ID.\n\n` +
+          `The call ends in ${status}, but this time the card has not been charged.${wasCancelled ? " The request did arrive in the end, but with the client's *cancel* right behind it, so the server dropped the work." : ""} The client still cannot see the statement, so it retries with the same ID.\n\n` +
           "How much will this second purchase have cost Ada?",
         answer: status === earlier[0]?.told[0] ? "No" : "Yes",
         move: clientMove("again"),

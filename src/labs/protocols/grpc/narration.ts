@@ -130,7 +130,7 @@ function describeTrailers(step: Arrival, status: string, before: Client, after: 
   if (retry) return phrase`${self} receives the status ${valueRef(status)} and retries on ${streamOf(retry)}.`;
   return lastCall(before)?.told.length === lastCall(after)?.told.length
     ? phrase`${self} receives the status ${valueRef(status)} on ${streamOf(step.message)}, and waits for its other attempt.`
-    : phrase`${self} reads the status ${valueRef(status)} from the trailers and reports it to the application.`;
+    : phrase`${self} receives the status ${valueRef(status)} and reports it to the application.`;
 }
 
 function atClient(step: Arrival, before: Client, after: Client): Phrase {
@@ -162,7 +162,7 @@ function atClient(step: Arrival, before: Client, after: Client): Phrase {
 }
 
 function lateFrame(message: Message): string {
-  if (message.type === "HEADERS") return message.says === "answer" ? "the response headers" : "the trailers";
+  if (message.type === "HEADERS") return message.says === "answer" ? "the start of the reply" : "the final status";
   return message.type === "DATA" ? describeData(message.text) : "a window update";
 }
 

@@ -237,9 +237,14 @@ function reduceTask(execution: Execution, x: number, width: number, view: Facts)
   ];
 }
 
+/** Whether a task was handed to a worker that was already down, and so never ran there. */
+const neverRan = ({ task, worker }: Execution, { down: crashed, steps }: Facts): boolean =>
+  crashed.includes(worker) && !steps.some(({ stateOf }) => stateOf(worker).reducing[task]);
+
 function reduceWorkers(view: Facts): Pin[] {
-  const all = executions("Reduce", view.whole);
-  const begun = executions("Reduce", view);
+  const isShown = (one: Execution): boolean => !view.live || !neverRan(one, view);
+  const all = executions("Reduce", view.whole).filter(isShown);
+  const begun = executions("Reduce", view).filter(isShown);
   const { R } = view.settings;
   const slots = range(R).map((r) => Math.max(1, all.filter(({ task }) => task === r).length));
   const pitch = 1 / sum(slots);
@@ -321,6 +326,7 @@ function shuffle(view: Facts): BoardArrow[] {
         ? [{ id: `${id} misses`, from: pairId(lost.at, lost.map, key), to: id, route: "flow", state: "lost" }]
         : [],
     );
+    if (view.live && neverRan(one, view)) return [];
     if (missing.length > 0) return [...reads, ...missing];
     if (!committers.includes(one.worker)) return reads;
     const isReplaced = view.rules.atomicRename && committers.at(-1) !== one.worker;

@@ -144,6 +144,20 @@ export const firstMoves: FirstMoves<RaftTypes> = [
     };
   },
   (view) => {
+    const { stale, witness, name } = interregnum(view) ?? {};
+    const last = view.steps.at(-1);
+    const isAsked = last?.message?.type === "RequestVote" && last.node === witness?.id;
+    if (!stale || !witness || !isAsked || witness.role !== "follower" || witness.votedFor === stale.id) return undefined;
+    return {
+      title: `${witness.id} refuses`,
+      text:
+        `${witness.id} says no. A voter refuses any candidate whose log is *less up to date* than its own: it ends in an earlier term, or in the same term but sooner. ${stale.id}'s lacks ${name}, so it is left with one vote.\n\n` +
+        `There is still no leader, but ${witness.id} has a timer too.`,
+      answer: REFUSE,
+      move: { kind: "timer", node: witness.id, timer: timers.election },
+    };
+  },
+  (view) => {
     const [leader] = leadersOf(view);
     const missed = leader && missingAt(leader, view);
     if (!leader || !missed || view.rules.upToDate) return undefined;
@@ -172,7 +186,7 @@ export const firstMoves: FirstMoves<RaftTypes> = [
     return {
       title: `${leader.id} now leads, and ${nameOf(entry)} has survived`,
       text:
-        `A voter refuses any candidate whose log is *less up to date* than its own: it ends in an earlier term, or in the same term but sooner. So only a server with ${nameOf(entry)} could win, and ${leader.id} did, in term ${leader.currentTerm}. It has already found the gap in the other log, and passed the write on.\n\n` +
+        `Only a server with ${nameOf(entry)} could win, and ${leader.id} did, in term ${leader.currentTerm}. It has already found the gap in the other log, and passed the write on.\n\n` +
         `${former} has missed all this, and was last in an earlier term. What will it be, once it is back?`,
       answer: REFUSE,
       move: { kind: "restart", node: former },

@@ -27,16 +27,16 @@ const routeStep = z.extend(stepSchema, { picks: z.optional(z.readonly(z.array(z.
 
 const stepCount = z.int().check(z.gte(0));
 const option = z.string().check(z.maxLength(500));
-const options = z.optional(
-  z.readonly(z.array(z.readonly(z.tuple([stepCount, option]))).check(z.maxLength(1000))),
-);
+const options = z.optional(z.readonly(z.array(z.readonly(z.tuple([stepCount, option]))).check(z.maxLength(1000))));
 export const savedTurn = z.optional(
   z.object({
     from: stepCount,
     moves: z.readonly(z.array(z.readonly(z.tuple([stepCount, stepCount]))).check(z.maxLength(runStepsMax))),
     options,
     deadEnds: options,
-    earlierParts: z.optional(z.readonly(z.array(z.readonly(z.array(option).check(z.maxLength(1000)))).check(z.maxLength(20)))),
+    earlierParts: z.optional(
+      z.readonly(z.array(z.readonly(z.array(option).check(z.maxLength(1000)))).check(z.maxLength(20))),
+    ),
     challenge: z.optional(z.string().check(z.maxLength(100))),
     route: z.optional(z.readonly(z.array(routeStep).check(z.maxLength(runStepsMax)))),
     wasShown: z.optional(z.boolean()),

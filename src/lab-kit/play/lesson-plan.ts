@@ -85,12 +85,15 @@ function withSummary(part: LessonPart, pairs: readonly Pair[]): LessonPart {
   const morals = pairs.map((pair) => {
     const promise = promiseOf(pair);
     const isStated = promise !== undefined && pairs.find((one) => promiseOf(one) === promise) !== pair;
-    return isStated ? `It also needs “${pair.rule.title}”` : promise && `The promise “${promise}” depends on the rule “${pair.rule.title}”`;
+    return isStated
+      ? `It also needs “${pair.rule.title}”`
+      : promise && `The promise “${promise}” depends on the rule “${pair.rule.title}”`;
   });
   const summary = sentences(...morals);
   const stops = part.stops.map(({ at, prompt }) => ({
     at,
-    prompt: prompt.move || !summary ? prompt : { ...prompt, text: paragraphs(prompt.text, `**To sum up.** ${summary}`) },
+    prompt:
+      prompt.move || !summary ? prompt : { ...prompt, text: paragraphs(prompt.text, `**To sum up.** ${summary}`) },
   }));
   return { ...part, stops };
 }
@@ -107,7 +110,9 @@ export const laterParts = memoize((lab: Lab): readonly LessonPart[] => {
   const shown = new Set([lessonStart(lab).scenario, first?.kept.scenario]);
   const others = runs.filter((one) => !shown.has(one.scenario) && moveAt(one, 0));
   const asking = others.find((one) => questionsIn(one).size > 0);
-  const second = asking ? undefined : dangers.find((one) => decisionQuestion(one) && one.kept.scenario !== first?.kept.scenario);
+  const second = asking
+    ? undefined
+    : dangers.find((one) => decisionQuestion(one) && one.kept.scenario !== first?.kept.scenario);
   const another = second ? undefined : (asking ?? others.find((one) => isFeatured(one) && one.scenario.claim !== ""));
   const pairs = [first, second].filter((pair) => pair !== undefined);
   const parts = [

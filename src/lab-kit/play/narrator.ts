@@ -33,7 +33,9 @@ export function addedTo(said: string, ...texts: Texts): string {
     const terms = termsOf(sentence);
     const fresh = terms.filter((term) => !known.has(term));
     for (const term of fresh) known.add(term);
-    return fresh.some((term) => /^(?:[\p{Lu}\d]|not?$)/u.test(term)) || fresh.length > (1 - REPEATED_SHARE) * terms.length;
+    return (
+      fresh.some((term) => /^(?:[\p{Lu}\d]|not?$)/u.test(term)) || fresh.length > (1 - REPEATED_SHARE) * terms.length
+    );
   });
   return added.join(" ");
 }

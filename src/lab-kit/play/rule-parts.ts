@@ -29,7 +29,8 @@ export const promiseOf = ({ kept, harm, rule }: Pair): string | undefined =>
   kept.run.model.properties.find(({ id }) => id === (harm.property ?? rule.protects))?.title;
 
 /** A request or a fault names its own button. */
-const labelAt = (side: Side, at: number, label: string): string | undefined => (isUsersStep(side, at) ? undefined : label);
+const labelAt = (side: Side, at: number, label: string): string | undefined =>
+  isUsersStep(side, at) ? undefined : label;
 
 /** Sets the scene, and asks the question. Without one, it says which rule is missing, and asks about the outcome. */
 function approachOf(pair: Pair, question: Question | undefined, isFirst: boolean): readonly LessonStop[] {
@@ -49,8 +50,17 @@ function approachOf(pair: Pair, question: Question | undefined, isFirst: boolean
   );
   const opening = { title, text: scene, label: labelAt(broken, from, "Play the run") };
   if (!question) {
-    const removal = sentences("This run drops one rule", rule.statement, rule.withoutIt && `Without that rule, ${rule.withoutIt}`);
-    return [{ at: from, prompt: { ...opening, text: paragraphs(scene, removal, "Will anything go wrong?"), options: outcomeOptions } }];
+    const removal = sentences(
+      "This run drops one rule",
+      rule.statement,
+      rule.withoutIt && `Without that rule, ${rule.withoutIt}`,
+    );
+    return [
+      {
+        at: from,
+        prompt: { ...opening, text: paragraphs(scene, removal, "Will anything go wrong?"), options: outcomeOptions },
+      },
+    ];
   }
   const { ask, options } = question;
   if (from === asked) return [{ at: from, prompt: { title, text: paragraphs(scene, ask), options } }];
@@ -67,7 +77,8 @@ function withoutRule(pair: Pair, isFirst: boolean): LessonPart {
   const question = decisionQuestion(pair);
   const asked = beforeDecision(broken);
   const approach = approachOf(pair, question, isFirst);
-  const shortcut = question && sentences("To see what is at stake, we have switched a rule off", stepWords(broken, asked).what);
+  const shortcut =
+    question && sentences("To see what is at stake, we have switched a rule off", stepWords(broken, asked).what);
   const pauses = question !== undefined && asked + 1 < failsAt && moveAt(broken, asked + 1) !== undefined;
   const pause = {
     title: "Suppose that it goes the wrong way",

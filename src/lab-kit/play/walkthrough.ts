@@ -12,7 +12,16 @@ import { firstMatchingSteps } from "../story/step-search";
 import type { ScenarioRun } from "../story/story";
 import { noErrorsPropertyId } from "../user-lab";
 import { isUsersStep, type LessonPart, moveAt, partAlong, stepsBetween } from "./lesson-part";
-import { addedTo, highlightsIn, keyTitleOf, paragraphs, sentences, situationAt, stepWords, tellSteps } from "./narrator";
+import {
+  addedTo,
+  highlightsIn,
+  keyTitleOf,
+  paragraphs,
+  sentences,
+  situationAt,
+  stepWords,
+  tellSteps,
+} from "./narrator";
 
 /** A longer scenario is cut off, and so has no claim. */
 const STEPS_MAX = 400;
@@ -53,7 +62,9 @@ function verdictsOn(played: ScenarioRun): string {
   const violated = run.violations().map(({ property }) => property);
   const titles = joinList(
     run.model.properties.flatMap(({ id, kind, title }) =>
-      kind === "always" && id !== noErrorsPropertyId && violated.includes(id) === violated.length > 0 ? `“${title}”` : [],
+      kind === "always" && id !== noErrorsPropertyId && violated.includes(id) === violated.length > 0
+        ? `“${title}”`
+        : [],
     ),
   );
   const verdict =
@@ -73,7 +84,8 @@ function stopsIn(played: ScenarioRun, from: number, questions: ReadonlyMap<numbe
     (isUsersStep(played, at) ? (run.steps[at]?.action.type === "input" ? 2 : 4) : 0);
   const asked = states.filter((at) => questions.has(at) || (questions.has(at - 1) && goesOn(at)));
   const stops = new Set([from, ...asked, run.length]);
-  const score = (at: number): number => merit(at) + Math.log2(Math.min(...Array.from(stops, (one) => Math.abs(one - at))));
+  const score = (at: number): number =>
+    merit(at) + Math.log2(Math.min(...Array.from(stops, (one) => Math.abs(one - at))));
   const candidates = states.filter((at) => merit(at) > 0);
   for (let count = Math.max(1, STOPS_MAX - asked.length); count > 0; count--)
     stops.add(candidates.toSorted((a, b) => score(b) - score(a))[0] ?? from);
@@ -84,7 +96,11 @@ function stopsIn(played: ScenarioRun, from: number, questions: ReadonlyMap<numbe
 function openingOf(played: ScenarioRun, from: number, isFirst: boolean): Pick<Prompt, "title" | "text"> {
   const { lab, scenario } = played;
   const title = scenario.question ?? scenario.title;
-  const problem = isFirst ? splitSentences(lab.summary).filter((one) => !ASIDE.test(one)).join(" ") : "";
+  const problem = isFirst
+    ? splitSentences(lab.summary)
+        .filter((one) => !ASIDE.test(one))
+        .join(" ")
+    : "";
   const { premise = "", watch } = scenario;
   const scene = sentences(
     premise && `*In this run:* ${premise}`,
@@ -105,7 +121,11 @@ function progressOf(played: ScenarioRun, previous: number, at: number, reason: s
   if (reason) return { title, text: reason };
   const { what, why } = stepWords(played, last);
   // The reader knows what their own move was.
-  const told = tellSteps(played, steps.filter((index) => index !== previous && index !== last));
+  const told = tellSteps(
+    played,
+    steps.filter((index) => index !== previous && index !== last),
+  );
+  if (isEnd && !steps.includes(last)) return { title, text: told };
   const news = addedTo(`${title} ${told}`, what, why, isEnd ? "" : headline);
   return { title, text: sentences(told, news) || (isEnd ? "" : addedTo(title, detail) || what) };
 }
@@ -133,7 +153,10 @@ export function walkthroughOf({ lab, scenario, setup, from }: WalkthroughStart, 
         : progressOf(played, previous, at, answered?.reason, isEnd && conclusion !== "");
     const { ask, options } = questions.get(at) ?? {};
     const label = isUsersStep(played, at) || nth === 0 ? undefined : "See what happens next";
-    return { at, prompt: { title, text: paragraphs(text, isEnd ? conclusion : ask), label, options, answer: answered?.answer } };
+    return {
+      at,
+      prompt: { title, text: paragraphs(text, isEnd ? conclusion : ask), label, options, answer: answered?.answer },
+    };
   });
   return partAlong(played, "Try one more case", stops);
 }

@@ -20,7 +20,10 @@ export interface JudgedObservation extends Observation {
 }
 
 /** No observation is wrong in a run that violates no invariant, whatever the simulation reports. */
-function observationsAt({ lab, setup, run }: Omit<ScenarioRun, "scenario">, cursor: number): readonly JudgedObservation[] {
+function observationsAt(
+  { lab, setup, run }: Omit<ScenarioRun, "scenario">,
+  cursor: number,
+): readonly JudgedObservation[] {
   const observations = lab.ending?.observe({ run, setup, from: 0, cursor }) ?? [];
   const isViolated = run.violations().some(({ step }) => step <= cursor);
   return observations.map((one) => (one.isWrong && !isViolated ? { ...one, isWrong: false, isMishap: true } : one));

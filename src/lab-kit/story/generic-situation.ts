@@ -70,5 +70,7 @@ export function genericSituation(position: JudgedPosition, since: number): Outlo
   if (goal) return { headline: `The run has reached “${goal.title}”.`, detail, offer };
   const faults = faultClauses(position);
   if (faults.length > 0) return { headline: `${joinList(faults)}.`, detail, tone: "warning", offer };
-  return lab.presenter.alone || held ? { headline: detail } : { headline: "Every node is running and connected.", detail };
+  return lab.presenter.alone || held
+    ? { headline: detail }
+    : { headline: "Every node is running and connected.", detail };
 }

@@ -402,9 +402,7 @@ describe.each(
     expect(offers.length).toBeGreaterThan(1);
     for (const { label } of offers)
       expect(outcome(pick(asking(), label)).text).toContain(
-        label === answer
-          ? "You were right."
-          : `You said “${label}”.`,
+        label === answer ? "You were right." : `You said “${label}”.`,
       );
   });
 
@@ -488,7 +486,10 @@ describe.each(testedRows(ideas))("%s", (id, pattern, holds) => {
     const { title, text } = outcome(state);
     const words = `${title}. ${text.replaceAll("\n\n", " ")}`;
     expect(words).toMatch(pattern);
-    expect([showsIdea(state.mode.turn), holds(state.mode.turn, ...pattern.exec(words)!.slice(1))], words).toEqual([true, true]);
+    expect([showsIdea(state.mode.turn), holds(state.mode.turn, ...pattern.exec(words)!.slice(1))], words).toEqual([
+      true,
+      true,
+    ]);
   }
 
   it("reaches its idea within a dozen moves, and is not done before", () => {

@@ -78,45 +78,51 @@ it.each(testedRows(labs.map(({ id }) => [id] as const)))("%s's buttons lead to t
   expect(articleOf(reload(end))).toEqual(articleOf(end));
   // Of these two, no scenario fails without a rule.
   if (["ledger", "transactions"].includes(id)) return;
-  expect(states.some((state) => buttons(state).length > 1), "it asks a question").toBe(true);
+  expect(
+    states.some((state) => buttons(state).length > 1),
+    "it asks a question",
+  ).toBe(true);
 });
 
-describe.each(testedRows([["flp", "two"], ["mapreduce", "redoMaps"], ["cleaner", "successor"]] as const))(
-  "the derived part of %s's lesson",
-  (id, ruleId) => {
-    const lab = findLab(id)!;
-    const rule = lab.rules.find((one) => one.id === ruleId)!;
-    const lacksRule = ({ setup }: TurnState) => setup.off.includes(ruleId);
-    const isHarmed = ({ mode: { turn } }: TurnState) => violationsUpTo(turn).length > 0;
+describe.each(
+  testedRows([
+    ["flp", "two"],
+    ["mapreduce", "redoMaps"],
+    ["cleaner", "successor"],
+  ] as const),
+)("the derived part of %s's lesson", (id, ruleId) => {
+  const lab = findLab(id)!;
+  const rule = lab.rules.find((one) => one.id === ruleId)!;
+  const lacksRule = ({ setup }: TurnState) => setup.off.includes(ruleId);
+  const isHarmed = ({ mode: { turn } }: TurnState) => violationsUpTo(turn).length > 0;
 
-    it("asks, then shows the harm without the rule, and then the same scenario with it", () => {
-      const states = play(lab, 0);
-      const asked = states.findIndex((state) => lacksRule(state) && buttons(state).length > 1);
-      const harmed = states.findLastIndex(lacksRule);
-      const [stated, spared] = states.slice(harmed + 1);
-      expect([isHarmed(states[asked]!), asked < harmed, isHarmed(states[harmed]!)]).toEqual([false, true, true]);
-      expect(outcome(stated!).text).toContain(rule.statement);
-      expect([spared!.scenario, isHarmed(spared!)]).toEqual([states[harmed]!.scenario, false]);
-      expect(states.slice(0, -1).filter(({ mode }) => endsLesson(mode.turn))).toEqual([]);
-      expect(states[harmed]!.mode.turn.won).toEqual(states.find(lacksRule)!.mode.turn.won);
-    });
+  it("asks, then shows the harm without the rule, and then the same scenario with it", () => {
+    const states = play(lab, 0);
+    const asked = states.findIndex((state) => lacksRule(state) && buttons(state).length > 1);
+    const harmed = states.findLastIndex(lacksRule);
+    const [stated, spared] = states.slice(harmed + 1);
+    expect([isHarmed(states[asked]!), asked < harmed, isHarmed(states[harmed]!)]).toEqual([false, true, true]);
+    expect(outcome(stated!).text).toContain(rule.statement);
+    expect([spared!.scenario, isHarmed(spared!)]).toEqual([states[harmed]!.scenario, false]);
+    expect(states.slice(0, -1).filter(({ mode }) => endsLesson(mode.turn))).toEqual([]);
+    expect(states[harmed]!.mode.turn.won).toEqual(states.find(lacksRule)!.mode.turn.won);
+  });
 
-    it("has one right answer, and replies to the others", () => {
-      const asking = play(lab, 0).find((state) => lacksRule(state) && buttons(state).length > 1)!;
-      const verdicts = buttons(asking).map((offer) => verdictOnPrediction(press(asking, offer).mode.turn)!);
-      expect(verdicts.filter(({ reply }) => reply === "")).toEqual([expect.objectContaining({ isWrong: false })]);
-    });
+  it("has one right answer, and replies to the others", () => {
+    const asking = play(lab, 0).find((state) => lacksRule(state) && buttons(state).length > 1)!;
+    const verdicts = buttons(asking).map((offer) => verdictOnPrediction(press(asking, offer).mode.turn)!);
+    expect(verdicts.filter(({ reply }) => reply === "")).toEqual([expect.objectContaining({ isWrong: false })]);
+  });
 
-    it("keeps the reader's answers and place after a reload, and starts over within its part", () => {
-      const picked = ({ mode }: TurnState) => passagesOf(mode.turn, lab.presenter).map(({ made }) => made?.option);
-      const states = play(lab, -1);
-      for (const state of states)
-        expect([outcome(reload(state)), picked(reload(state))]).toEqual([outcome(state), picked(state)]);
-      const restarted = update(states.findLast(lacksRule)!, { kind: "start over" });
-      expect(articleOf(restarted)).toEqual(articleOf(states.find(lacksRule)!));
-    });
-  },
-);
+  it("keeps the reader's answers and place after a reload, and starts over within its part", () => {
+    const picked = ({ mode }: TurnState) => passagesOf(mode.turn, lab.presenter).map(({ made }) => made?.option);
+    const states = play(lab, -1);
+    for (const state of states)
+      expect([outcome(reload(state)), picked(reload(state))]).toEqual([outcome(state), picked(state)]);
+    const restarted = update(states.findLast(lacksRule)!, { kind: "start over" });
+    expect(articleOf(restarted)).toEqual(articleOf(states.find(lacksRule)!));
+  });
+});
 
 it.each([
   ["P1 hears tea, and abstains.", "P1 hears tea, and votes.", "P1 hears tea", ["P1 abstains", "P1 votes"]],

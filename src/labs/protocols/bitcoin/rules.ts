@@ -26,7 +26,7 @@ export const rules: Readonly<Record<Exclude<BitcoinTypes["rule"], Proposals>, Ru
     section: "§11",
     protects: "paid",
     cause: (run) =>
-      `The shop handed over the goods after a single confirmation, so ${attackersBlocks(run)} were enough to replace the payment.`,
+      `The shop handed over the goods after a single confirmation, so ${run.stateOf("Shop").chain.some(isAttackerBlock) ? `${attackersBlocks(run)} were` : "a short rival branch was"} enough to replace the payment.`,
   },
   unspent: {
     title: "Reject coins that are already spent",

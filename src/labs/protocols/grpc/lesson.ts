@@ -135,7 +135,10 @@ export const firstMoves: FirstMoves<GrpcTypes> = [
   },
   (view) => {
     const { followsRetry, hasFailed, status, charges, isCalm, earlier } = storyOf(view);
-    const wasCancelled = view.recent.some(({ message }) => message?.type === "RST_STREAM") && view.recent[0]?.kind === "delay";
+    const attempt = view.steps.slice(view.steps.findLastIndex(({ request }) => request));
+    const wasCancelled = ["DATA", "RST_STREAM"].every((type) =>
+      attempt.some(({ kind, message }) => kind === "deliver" && message?.type === type),
+    );
     return (
       followsRetry &&
       hasFailed &&

@@ -147,7 +147,8 @@ export const firstMoves: FirstMoves<RaftTypes> = [
     const { stale, witness, name } = interregnum(view) ?? {};
     const last = view.steps.at(-1);
     const isAsked = last?.message?.type === "RequestVote" && last.node === witness?.id;
-    if (!stale || !witness || !isAsked || witness.role !== "follower" || witness.votedFor === stale.id) return undefined;
+    if (!stale || !witness || !isAsked || witness.role !== "follower" || witness.votedFor === stale.id)
+      return undefined;
     return {
       title: `${witness.id} refuses`,
       text:

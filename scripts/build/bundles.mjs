@@ -5,7 +5,7 @@ import { build } from "esbuild";
 import { descriptionsPlugin } from "./descriptions.mjs";
 import { usedEncodingModelsPlugin } from "./encoding-models.mjs";
 import { guideParser } from "./guides.mjs";
-import { bundledLabsPlugin, labBundles } from "./labs.mjs";
+import { bundledLabsPlugin, draftCheckBundle, labBundles } from "./labs.mjs";
 import {
   lazyInSharedPlugin,
   lazyInWebPlugin,
@@ -236,6 +236,7 @@ export const product = [
   { entryPoints: ["src/host/node/watching/watch-subfolders.ts"], outfile: "dist/watch-subfolders.js", ...node },
   { entryPoints: ["src/host/node/network/guarded-fetch.ts"], outfile: "dist/guarded-fetch.js", ...node },
   simulationTab,
+  draftCheckBundle,
   // The workbench relays each request slowly, so this copies the viewer instead of sharing the session's chunks.
   {
     entryPoints: ["src/webview/pages/session/first-page.tsx"],

@@ -1,6 +1,8 @@
-// Checks that a scene's phrases name steps of its run, and marks of those steps' pictures.
+// Checks that a scene's cue and phrases name steps of its run, and marks of those steps' pictures.
 import { movesOfStep } from "../lab-kit/charts/phrase-moves";
 import { type Clip, stopAt } from "../lab-kit/story/clip";
+import { conclusionAt, isAtScenarioEnd } from "../lab-kit/story/conclusion";
+import type { CueRun } from "../lab-kit/story/cue-run";
 import { keepsSomething } from "../lab-kit/story/figure";
 import { findMarks } from "../lab-kit/story/lit-marks";
 import { narrationAt } from "../lab-kit/story/phrases";
@@ -9,6 +11,20 @@ import type { Scene } from "../reading/model/scene";
 import { fitDiagram } from "../views/diagram/scale";
 import { pictureSize } from "./panels";
 import { error, type Fault, warning } from "./proof";
+
+export function cueFaults(played: CueRun, { cue, from, handles }: Scene): readonly Fault[] {
+  const { run, scenario, problems } = played;
+  const step = cue.kind === "run" ? (cue.target.step ?? 0) : 0;
+  const end = { ...played, cursor: played.to };
+  const hasLostConclusion =
+    !handles && scenario.claim !== "" && isAtScenarioEnd(end) && conclusionAt(end) === undefined;
+  return [
+    ...problems,
+    ...(step > run.length ? [`The run ends at step ${run.length}, so it has no step ${step}.`] : []),
+    ...((played.from ?? 0) > played.to ? [`“from: ${from}” comes after the place at which the scene ends.`] : []),
+    ...(hasLostConclusion ? [`The run does not bear out its scenario's conclusion: ${scenario.claim}`] : []),
+  ].map(error);
+}
 
 function describeSteps(clip: Clip): string {
   const states = Array.from({ length: clip.to - clip.from }, (_, at) => clip.from + at + 1);

@@ -22,8 +22,11 @@ export interface Transcript {
 export const labelsIn = (marks: Marks): readonly string[] =>
   placeMarks(marks).flatMap((mark) => (mark.kind === "text" ? mark.text : []));
 
-/** Narrates the steps from state `from` to the end of the clip. */
-export function narrationOf({ lab, setup, run, to }: Clip, from: number): readonly string[] {
+/** Narrates the steps from state `from` to state `to`, and then names the violated invariants. */
+export function narrationOf(
+  { lab, setup, run, to }: Pick<Clip, "lab" | "setup" | "run" | "to">,
+  from: number,
+): readonly string[] {
   const { presenter } = lab;
   const steps = run.events.slice(from, to).map((event) => {
     const before = run.worlds[event.index] ?? run.last;

@@ -3,6 +3,7 @@ import { errorMessage } from "../../base/errors";
 import { formatCount } from "../../base/text";
 import { UsageError } from "../arguments";
 import { byFileAndLine, formatProblem, readGuideFile, refusePrivateGuide } from "../papers/guide-file";
+import { withDraftProblems } from "../proofs/drafted-labs";
 import { proofread } from "../proofs/proofread";
 import { rasterise } from "../proofs/rasterise";
 import { sheetsOf } from "../proofs/sheets";
@@ -35,17 +36,22 @@ export async function proofreadGuide({ file, only, everyStep, sheet = 1 }: Reque
   const timeout = AbortSignal.timeout(toolTimeoutSeconds * 1000);
   const signal = AbortSignal.any([context.signal, timeout]);
   const onProgress = (): Promise<void> => context.reportProgress("Playing the guide");
-  const proofs = await proofread(guide, { only, frames: everyStep ? "all" : "last", signal, onProgress }).catch(
-    (error: unknown) => {
-      throw timeout.aborted ? new Error("No result within a minute. Pass `only`, to proofread a part.") : error;
-    },
-  );
+  const explainTimeout = (error: unknown): never => {
+    throw timeout.aborted ? new Error("No result within a minute. Pass `only`, to proofread a part.") : error;
+  };
+  const frames = everyStep ? "all" : "last";
+  const proofs = await proofread(guide, { only, frames, signal, onProgress }).catch(explainTimeout);
+  // Later sheets of the same guide need not wait for the model checker again.
+  const inRuns =
+    only || sheet > 1
+      ? proofs.problems
+      : await withDraftProblems(proofs.problems, guide, new Map(), signal).catch(explainTimeout);
   const sheets = sheetsOf(proofs);
   if (sheet > Math.max(sheets.length, 1))
     throw new UsageError(`The proofs have ${formatCount(sheets.length, "sheet")}.`);
   const { images, failure } = await drawSheets(sheets.slice(sheet - 1, sheet - 1 + sheetsMax));
   const last = sheet + images.length - 1;
-  const problems = [...guide.problems, ...proofs.problems].toSorted(byFileAndLine);
+  const problems = [...guide.problems, ...inRuns].toSorted(byFileAndLine);
   const { articleWords, scenes } = guide.session;
   const summary = [
     `${formatCount(problems.length, "problem")}.`,

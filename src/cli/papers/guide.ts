@@ -8,6 +8,7 @@ import { UsageError } from "../arguments";
 import { commandUsage } from "../help";
 import type { OptionValues } from "../options";
 import { articleText } from "../proofs/article-text";
+import { withDraftProblems } from "../proofs/drafted-labs";
 import { proofread, type Proofs } from "../proofs/proofread";
 import { writeProofs } from "../proofs/write-proofs";
 import {
@@ -29,7 +30,7 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
     if (json || pdf.length > 0 || folder !== undefined || only)
       throw new UsageError("--article prints the text, so it takes no other option.");
     refusePrivateGuide(guide);
-    console.log(articleText(guide.session, await proofread({ ...guide, remarks: [] }, { frames: "last" })));
+    console.log(articleText(guide.session, await proofread(guide, { frames: "last" })));
     return 0;
   }
   const proofs =
@@ -43,7 +44,8 @@ export async function guideCommand(values: OptionValues, [path]: readonly string
     const content = file === undefined ? sharedCopyOf(reading, guide, shared.all())?.content : await readPdf(file);
     if (content) papers.set(reading.id, new SourcePaper(content));
   }
-  const check = await checkGuideFile(guide, papers, proofs.problems);
+  const inRuns = only ? proofs.problems : await withDraftProblems(proofs.problems, guide, papers);
+  const check = await checkGuideFile(guide, papers, inRuns);
   const summary = summariseCheck(check);
   if (json) {
     const problems = check.problems.map(({ file, line, from = 0, severity, message }) => ({

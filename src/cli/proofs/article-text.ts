@@ -1,4 +1,4 @@
-// Prints a guide's article as its reader sees it: the text, with what the stage shows in its place.
+// Prints a guide's article and remarks as its reader sees them: the text, with what the stage shows in its place.
 import { allBlocks, readBlocks } from "../../reading/markdown/block-model";
 import type { Session } from "../../reading/model/session";
 import type { Proofs } from "./proofread";
@@ -19,7 +19,7 @@ function boxOf({ kind, text, panels, notes }: Row): string {
 
 export function articleText({ title, standfirst = "", body, bodyLine }: Session, { rows }: Proofs): string {
   const lines = body.split("\n").map(visibleText);
-  const staged = rows.filter(({ kind }) => kind === "scene" || kind === "switch");
+  const staged = rows.filter(({ kind, file }) => file === undefined && (kind === "scene" || kind === "switch"));
   const cues = new Set(staged.flatMap(({ kind, line }) => (kind === "scene" ? line - bodyLine : [])));
   for (const block of allBlocks(readBlocks(body))) {
     const isCue = (block.kind === "fence" || block.kind === "quote") && cues.has(block.start);
@@ -28,10 +28,20 @@ export function articleText({ title, standfirst = "", body, bodyLine }: Session,
   }
   const boxesAfter = (line: number): readonly string[] => staged.filter((row) => row.line === line).map(boxOf);
   const text = lines.flatMap((line, at) => [line, ...boxesAfter(bodyLine + at)]).join("\n");
+  const remarks = rows
+    .filter(({ file }) => file !== undefined)
+    .map((row) => [...(row.kind === "remark" ? row.text : []), boxOf(row)].join("\n\n"));
   const simplifications = rows
     .filter(({ kind }) => kind === "simulation")
     .map(({ text: heading, notes }) => `## ${heading.join(" ")}\n\n- ${notes.join("\n- ")}`);
-  return [`# ${title}`, standfirst, ...boxesAfter(0), text, ...simplifications]
+  return [
+    `# ${title}`,
+    standfirst,
+    ...boxesAfter(0),
+    text,
+    ...(remarks.length > 0 ? ["## Remarks", ...remarks] : []),
+    ...simplifications,
+  ]
     .join("\n\n")
     .replaceAll(/\n{3,}/g, "\n\n")
     .trim();

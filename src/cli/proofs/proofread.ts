@@ -156,21 +156,34 @@ function select(subjects: readonly Subject[], only: readonly string[]): readonly
   return subjects.filter((subject) => only.length === 0 || only.some((words) => isSelected(subject, words)));
 }
 
-/** A simulation that does not load is reported once, at its first subject. */
-async function proofsOfFile(path: string, request: ProofsRequest, signal?: AbortSignal): Promise<readonly Proof[]> {
-  const failure = (message: string): readonly Proof[] => [
-    { ...emptyProof, hasFailedToLoad: true, faults: [error(message)] },
-  ];
+/** Returns the JSON that a command prints for the simulation at `path`, or else the `failure` of its error message. */
+export async function resultOfIsolated<Result>(
+  command: string,
+  path: string,
+  input: unknown,
+  failure: (message: string) => Result,
+  signal?: AbortSignal,
+): Promise<Result> {
   try {
-    const options = { out: true, error: true, input: request, ...(signal && { signal }) };
-    const { code, out, error: printed } = await runIsolated([proofsCommand], path, options);
+    const options = { out: true, error: true, input, ...(signal && { signal }) };
+    const { code, out, error: printed } = await runIsolated([command], path, options);
     // The simulation may have logged something before the result.
-    return code === 0 ? (JSON.parse(out.trimEnd().split("\n").at(-1) ?? "") as Proof[]) : failure(printed.trim());
+    return code === 0 ? (JSON.parse(out.trimEnd().split("\n").at(-1) ?? "") as Result) : failure(printed.trim());
   } catch (thrown) {
     if (signal?.aborted) throw thrown;
     return failure(errorMessage(thrown));
   }
 }
+
+/** A simulation that does not load is reported once, at its first subject. */
+const proofsOfFile = (path: string, request: ProofsRequest, signal?: AbortSignal): Promise<readonly Proof[]> =>
+  resultOfIsolated<readonly Proof[]>(
+    proofsCommand,
+    path,
+    request,
+    (message) => [{ ...emptyProof, hasFailedToLoad: true, faults: [error(message)] }],
+    signal,
+  );
 
 /** Runs in the isolated process. Prints the proofs as one line of JSON, and returns the exit code. */
 export function printProofs(own: UserLab, { guide, lab, subjects, frames }: ProofsRequest): number {

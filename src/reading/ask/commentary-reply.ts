@@ -37,7 +37,8 @@ const briefLabels = [
 ] as const;
 
 /** A label that starts with "!" would make a callout, such as "[!private]", and one with "^" a footnote. */
-const link = (label: string, destination: string): string => `[${label.replace(/^[!^]/, "\\$&")}](${destination})`;
+export const link = (label: string, destination: string): string =>
+  `[${label.replace(/^[!^]/, "\\$&")}](${destination})`;
 
 /** Makes each claim whose evidence is in the paper a link, whose title has the paper's own words. */
 function claimsMarkdown(inlines: readonly Inline[], { passages, labels }: CommentarySetting, near: number): string {
@@ -57,7 +58,7 @@ function claimsMarkdown(inlines: readonly Inline[], { passages, labels }: Commen
 const lineBreak = "\\\n";
 
 /** A remark has only paragraphs and steps, so any other block becomes the lines of a paragraph. */
-function blockMarkdown({ kind, inlines, rows }: ReplyBlock, setting: CommentarySetting, near: number): string {
+export function blockMarkdown({ kind, inlines, rows }: ReplyBlock, setting: CommentarySetting, near: number): string {
   const lines =
     kind === "listing"
       ? wordsOf(inlines)
@@ -155,7 +156,7 @@ function splitRunOn(line: string, passages: PassageFinder): readonly [passage: s
 }
 
 /** A session's plan may have private words, and the file may be shared, so a title is kept only if the paper has it. */
-function headingAt(line: number, { steps, passages }: CommentarySetting): string {
+export function headingAt(line: number, { steps, passages }: CommentarySetting): string {
   const { number, title: words = "" } = stepFinder(steps, passages)(line) ?? {};
   const title = occurrencesOf([{ words }], passages).length > 0 ? words : "";
   return `${number === undefined ? "" : `§${number.replaceAll(/[^\w.-]/g, "")}`} ${inertLine(title)}`.trim();

@@ -22,7 +22,8 @@ import { isInSpan, type SourcePaper } from "./source-paper";
 /** Something that was looked up in a paper. It has a `problem` if it was not confirmed. */
 export interface Claim extends Span {
   readonly kind: "reference" | "quotation" | "number" | "year" | "plan step";
-  readonly problem: Pick<Problem, "severity" | "message"> | undefined;
+  /** `isAbsent` is set if the paper has the quotation or the number nowhere. */
+  readonly problem: (Pick<Problem, "severity" | "message"> & { readonly isAbsent?: true }) | undefined;
 }
 
 export const error = (message: string): Claim["problem"] => ({ severity: "error", message });
@@ -306,7 +307,7 @@ function lookUp(
 ): Claim["problem"] {
   const found = papers.flatMap((paper) => find(paper).map((offset) => ({ paper, offset })));
   const [first] = found;
-  if (!first) return missing;
+  if (!first) return missing && { ...missing, isAbsent: true };
   const isCited = references.some(({ paper, place }) => {
     const spans = paper ? citedSpans(place, paper) : [];
     return found.some((each) => each.paper === paper && spans.some((span) => isInSpan(each.offset, span)));

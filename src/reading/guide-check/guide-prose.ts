@@ -94,20 +94,28 @@ export function findPassages(source: string, fields: readonly Field[], session: 
       isRow: path === "check.table",
       isExercise: path === "check.ask",
     }));
+  const offset = source.length - body.length;
+  const inBody = passagesOf(body, session.paper).map((each) => ({ ...each, start: offset + each.start }));
+  return [...inFields, ...inBody];
+}
+
+/** Returns the prose of Markdown without front matter. `paper` is the id of the reading that it is about. */
+export function passagesOf(body: string, paper: string | undefined): readonly ProseBlock[] {
+  const sourced = sourcedFootnotes(body);
   const blocks = readBlocks(body);
   const prose = proseOf(body, blocks);
   const marks = readingMarks(body, blocks);
   // A block continues until a blank line, a list item, a table's row or a heading.
   const inBody = [...prose.matchAll(/\S.*(?:\n(?! *(?:$|[-*+] |\d+\. |[|#])).*)*/gm)].map(({ 0: text, index }) => ({
     ...withoutMarkup(text, sourced),
-    start: source.length - body.length + index,
-    reading: marks.findLast(({ offset }) => offset < index)?.reading ?? session.paper,
+    start: index,
+    reading: marks.findLast(({ offset }) => offset < index)?.reading ?? paper,
     isRow: text.startsWith("|"),
     isExercise: /^(?:\[\^|[-*+] \[[ xX]\] )/.test(text),
   }));
   const leadInOf = (row: ProseBlock): string | undefined =>
     inBody.findLast((each) => each.start < row.start && !each.isRow)?.text;
-  return [...inFields, ...inBody.map((each) => (each.isRow ? { ...each, leadIn: leadInOf(each) } : each))];
+  return inBody.map((each) => (each.isRow ? { ...each, leadIn: leadInOf(each) } : each));
 }
 
 /** Blanks code, formulas, comments, containers' marks, and the minutes, which record what the group said. */

@@ -4,7 +4,7 @@ import { findCaptions } from "../papers/captions";
 import { findPaperLocation } from "../papers/find-location";
 import type { PaperLine } from "../papers/lines";
 import type { PaperLocation } from "../papers/location";
-import { inferPageLabels } from "../papers/page-labels";
+import { inferPageLabels, type PageLabels } from "../papers/page-labels";
 import { buildPaperText, type PaperText } from "../papers/paper-text";
 import { PassageFinder } from "../papers/passages";
 import { anchorPlan, findSections } from "../papers/plan-anchors";
@@ -18,7 +18,12 @@ export interface PaperContent {
   readonly labels: readonly string[];
 }
 
-/** A range of offsets in a text. `end` is exclusive. */
+/** A paper whose text a page has already extracted. */
+interface ExtractedPaper {
+  readonly passages: PassageFinder;
+  readonly labels: Pick<PageLabels, "labelOf">;
+}
+
 /** Its span includes its subsections. */
 export interface SourceSection extends Span {
   /** As a plan would name it: "§2.3 The Basic Protocol". */
@@ -50,11 +55,13 @@ export class SourcePaper {
   readonly #labels: readonly string[];
   #passages: PassageFinder | undefined;
 
-  constructor({ pages, labels }: PaperContent) {
-    const paper = buildPaperText(pages.map(markExponents));
-    const { labelOf } = inferPageLabels(paper, labels);
+  constructor(source: PaperContent | ExtractedPaper) {
+    const isExtracted = "passages" in source;
+    const paper = isExtracted ? source.passages.paper : buildPaperText(source.pages.map(markExponents));
+    const { labelOf } = isExtracted ? source.labels : inferPageLabels(paper, source.labels);
     this.#paper = paper;
-    this.#labels = labels;
+    this.#passages = isExtracted ? source.passages : undefined;
+    this.#labels = isExtracted ? paper.pages.map((_, index) => labelOf(index + 1)) : source.labels;
     this.text = paper.text;
     this.lines = paper.lines;
     this.captions = findCaptions(paper.lines);

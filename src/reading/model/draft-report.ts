@@ -21,7 +21,7 @@ export interface DraftFinding {
 
 export interface DraftProgress {
   readonly stage: "loading" | "safety" | "rules" | "pictures";
-  /** The number of states that the current search has visited. */
+  /** The number of states that the current search has visited, or 0 if there is none. */
   readonly states: number;
 }
 

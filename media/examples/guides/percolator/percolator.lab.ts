@@ -161,6 +161,7 @@ export default protocol<Percolator>({
   },
   requests: ({ phase }, self) => (phase === "idle" && ["Tess", "Ada"].includes(self) ? [{ type: "begin" }] : []),
   onRequest: (client, _, here) => {
+    if (here.self === "Ada") here.invoke("read", null, "total");
     here.send("Oracle", { type: "GetTimestamp" });
     return { ...client, phase: "reading" };
   },
@@ -186,7 +187,10 @@ export default protocol<Percolator>({
     Value: (client, { value }, _, here) => {
       const next = { ...client, read: [...client.read, value] };
       if (next.read.length < rows.length) return get(next, here);
-      if (here.self === "Ada") return { ...next, phase: "done" };
+      if (here.self === "Ada") {
+        here.respond(total(next));
+        return { ...next, phase: "done" };
+      }
       prewrite(next, primary, here);
       return { ...next, phase: "writing" };
     },
@@ -241,7 +245,7 @@ export default protocol<Percolator>({
   invariants: {
     snapshot: {
       title: "Every audit finds $12",
-      holds: (_, { stateOf }) => stateOf("Ada").phase !== "done" || total(stateOf("Ada")) === 12,
+      history: (events) => events.every((event) => event.type === "call" || event.output === 12),
       violated: (_, { stateOf }) => `Ada counts $${total(stateOf("Ada"))}, but the bank has always held $12.`,
     },
   },

@@ -1,0 +1,22 @@
+// Tells a draft's runs in plain sentences, for the model that is to mend or review it.
+import type { Clip } from "../lab-kit/story/clip";
+import { formatPhrase } from "../views/presenter";
+import { narrationOf } from "./transcript";
+
+export type PlayedRun = Pick<Clip, "lab" | "setup" | "run">;
+
+/** Returns one sentence for each step up to state `to`, and then one for each violation so far. */
+export function tell(played: PlayedRun, to = played.run.length): readonly string[] {
+  const { lab, run } = played;
+  const harms = run
+    .violations()
+    .filter(({ step }) => step <= to)
+    .map(({ property, step }) => formatPhrase(lab.presenter.violation(property, run, step), lab.presenter));
+  return [...narrationOf({ ...played, to }, 0).slice(0, to), ...harms].map((sentence) => sentence.trim());
+}
+
+/** Returns a run as one line of a finding. */
+export const tellInLine = (played: PlayedRun, to = played.run.length): string =>
+  tell(played, to)
+    .map((sentence, at) => (at < to ? `(${at + 1}) ${sentence}` : `Result: ${sentence}`))
+    .join(" ");

@@ -1,0 +1,136 @@
+// Plays a draft's scenarios, its counterexamples and some random runs, and draws and narrates every step. A reader may
+// reach any state in free play.
+import { joinList } from "../base/text";
+import { canonicalJson } from "../kernel/canonical";
+import { keyedRandom, randomPurpose, uniformIndex } from "../kernel/random";
+import type { Recording } from "../kernel/recording";
+import { chooseByCue, simulate } from "../kernel/step-choosers";
+import { actionTime } from "../kernel/timing";
+import { type FaultKind, faultKindOf, mayCrash } from "../kernel/world";
+import { modelCheckingSetup, runFromPath } from "../lab-kit/checks/ablation";
+import { smokeTest } from "../lab-kit/checks/smoke-test";
+import { faultParameters } from "../lab-kit/fault-parameters";
+import type { Lab, Scenario } from "../lab-kit/lab";
+import { ScriptRunner } from "../lab-kit/runs/script-runner";
+import { openScenario, setupFor } from "../lab-kit/settings";
+import { describeError } from "../lab-kit/source-error";
+import { diagramSourceOf } from "../lab-kit/story/diagram-of-run";
+import type { UserLab } from "../lab-kit/user-lab";
+import type { DraftFinding, DraftProgress } from "../reading/model/draft-report";
+import { type PlayedRun, tell, tellInLine } from "./draft-narration";
+
+const randomRuns = { withEveryRule: 40, withoutEachRule: 8 };
+const randomStepsMax = 60;
+
+export function* checkRuns(
+  lab: UserLab,
+  counterexamples: readonly PlayedRun[],
+): Generator<DraftProgress, readonly DraftFinding[], void> {
+  const problems = [...unsearchedPlayFaults(lab)];
+  const scripted = lab.scenarios.map((scenario) => {
+    const setup = setupFor(lab, scenario);
+    const run = openScenario(lab, scenario, setup);
+    new ScriptRunner(scenario).prepare(run);
+    problems.push(...scenarioProblems({ lab, setup, run }, scenario));
+    return { lab, setup, run };
+  });
+  const drawn = new Set<string>();
+  // Only the first exception is recorded, and the search has reported any that it met.
+  for (const played of lab.thrown() ? [] : everyRun(lab, [...scripted, ...counterexamples])) {
+    yield { stage: "pictures", states: 0 };
+    const failure = firstFailure(lab, played, drawn);
+    if (failure === undefined) continue;
+    problems.push(failure);
+    break;
+  }
+  const thrown = smokeTest(lab);
+  if (thrown && !problems.some((problem) => problem.includes(thrown.reason)))
+    problems.push(`The code throws: ${describeError(thrown)}`);
+  return problems.map((message) => ({ message }));
+}
+
+/** The faults that change what a protocol must handle. A cut or a pause only delays messages. */
+const harmfulFaults = ["crash", "drop", "duplicate"] as const satisfies readonly FaultKind[];
+
+function unsearchedPlayFaults(lab: Lab): readonly string[] {
+  const setup = modelCheckingSetup(lab);
+  const model = lab.build(setup);
+  const unsearched = harmfulFaults.filter((kind) =>
+    model.nodes.some(
+      (node) =>
+        lab.play.faults(node, setup)?.includes(kind) &&
+        (model.init.budget[kind] === 0 || (kind === "crash" && !mayCrash(model, node))),
+    ),
+  );
+  return unsearched.map((kind) => `“play.faults” offers a ${kind} that the search does not cover. Remove it.`);
+}
+
+function scenarioProblems(played: PlayedRun, scenario: Scenario): readonly string[] {
+  const { lab, setup, run } = played;
+  const { id, script = [], steps } = scenario;
+  const searched = lab.build(modelCheckingSetup(lab)).init.budget;
+  const unsearched = harmfulFaults
+    .filter((kind) => run.model.init.budget[kind] > 0 || run.steps.some(({ action }) => faultKindOf(action) === kind))
+    .filter((kind) => searched[kind] === 0)
+    .map((kind) => faultParameters[kind][0]);
+  const fitting = openScenario(lab, scenario, setup);
+  const nextCue = (recording: Recording) => {
+    const cue = script[recording.length];
+    return cue && chooseByCue(recording, cue);
+  };
+  simulate(fitting, nextCue, script.length);
+  const inFlight = fitting.last.packets.map(
+    ({ message, from, to }) => `${(message as { readonly type: string }).type} from ${from} to ${to}`,
+  );
+  return [
+    unsearched.length > 0 &&
+      `The scenarios allow ${joinList(unsearched)}, but the search does not. Add them to “smallest”.`,
+    script.length > steps && `The script of “${id}” has ${script.length} cues, so set its “steps” to at least that.`,
+    fitting.length < script.length &&
+      `Cue ${fitting.length + 1} of the script of “${id}” is not possible after these steps: ${tellInLine({ ...played, run: fitting }) || "none."} In flight, oldest first: ${inFlight.join("; ") || "nothing"}.`,
+    setup.off.length === 0 &&
+      lab.assumes?.(setup) !== false &&
+      run.violations().length > 0 &&
+      `The scenario “${id}” fails with every rule on: ${tellInLine(played, run.violations()[0]?.step)}`,
+  ].filter((problem) => typeof problem === "string");
+}
+
+function* everyRun(lab: Lab, given: readonly PlayedRun[]): Generator<PlayedRun> {
+  yield* given;
+  for (const off of [[], ...lab.rules.map(({ id }) => [id])]) {
+    const setup = { ...modelCheckingSetup(lab), off };
+    const count = off.length === 0 ? randomRuns.withEveryRule : randomRuns.withoutEachRule;
+    for (let seed = 1; seed <= count; seed++) {
+      const anyStep = ({ model, last, length, schedule }: Recording) => {
+        const actions = model.enabled(last);
+        const action = actions[uniformIndex(keyedRandom(seed, randomPurpose.which, length), actions.length)];
+        return action && { action, at: Math.max(actionTime(schedule, action), schedule.now) };
+      };
+      yield { lab, setup, run: simulate(runFromPath(lab, setup, []), anyStep, randomStepsMax) };
+    }
+  }
+}
+
+/** Skips the states in `drawn`, and adds the others to it. */
+function firstFailure(lab: UserLab, played: PlayedRun, drawn: Set<string>): string | undefined {
+  const { setup, run } = played;
+  const describe = (to: number): string | undefined => {
+    const thrown = lab.thrown();
+    const rules = setup.off.length === 0 ? "With every rule on" : `Without the rule “${setup.off.join()}”`;
+    return (
+      thrown && `${rules}, the code throws: ${describeError(thrown)} The run: ${tellInLine(played, to) || "no steps."}`
+    );
+  };
+  if (lab.thrown()) return describe(run.length);
+  for (const [cursor, { nodes, history }] of run.worlds.entries()) {
+    const key = canonicalJson([setup.off, nodes, history ?? []]);
+    if (drawn.has(key)) continue;
+    drawn.add(key);
+    diagramSourceOf({ ...played, cursor });
+    lab.ending?.observe({ run, setup, from: 0, cursor });
+    for (const { message } of run.events[cursor - 1]?.sent ?? []) lab.presenter.message(message);
+    if (lab.thrown()) return describe(cursor);
+  }
+  tell(played);
+  return describe(run.length);
+}

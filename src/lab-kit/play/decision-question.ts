@@ -1,4 +1,4 @@
-// Turns the step at which a rule decides into a question. Its answers are what that step does with and without the rule.
+// Turns the step at which a rule decides into a question. Its answers are what the step does with it and without.
 import { upperFirst } from "../../base/text";
 import { asPictured } from "../moves/moves";
 import { divergenceOf } from "../story/divergence";

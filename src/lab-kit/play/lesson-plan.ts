@@ -1,4 +1,4 @@
-// Plans the parts that follow a lesson's first, which shows the normal case. Unless an author has written a whole lesson,
+// Plans the parts that follow a lesson's first, which shows the normal case. Unless an author has written it all,
 // a rule's danger comes next, and then a scenario that asks a question, or else a second rule.
 import { memoize } from "../../base/maps";
 import type { Lab, ProtocolRule } from "../lab";

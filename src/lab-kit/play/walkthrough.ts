@@ -74,7 +74,7 @@ function verdictsOn(played: ScenarioRun): string {
   return sentences(describeEnding(endingOf({ ...played, to: run.length })), verdict);
 }
 
-/** Chooses the states to stop in: around each question, and then before faults and requests that are well spread out. */
+/** Chooses the states to stop in: around each question, and then before well-spaced faults and requests. */
 function stopsIn(played: ScenarioRun, from: number, questions: ReadonlyMap<number, Question>): readonly number[] {
   const { run } = played;
   const states = stepsBetween(from + 1, run.length).filter((at) => moveAt(played, at));

@@ -321,7 +321,14 @@ export default protocol<Percolator>({
     if (message.type === "Prewrite") return { says: `write $${message.value}` };
     if (message.type === "Prewritten") return { says: "locked" };
     if (message.type === "CheckPrimary") return { says: "committed?" };
-    return message.type === "Value" ? { says: `$${message.value}` } : "ts" in message ? `${message.ts}` : "";
+    if (message.type === "Timestamp") return { says: `time ${message.ts}` };
+    if (message.type === "Get") return { says: `read at ${message.ts}` };
+    if (message.type === "Value") return { says: `$${message.value}` };
+    if (message.type === "Locked") return { says: "wait" };
+    if (message.type === "Commit") return { says: "commit" };
+    if (message.type === "Committed") return { says: message.commit === null ? "refused" : "done" };
+    if (message.type === "Fate") return { says: message.commit === null ? "no" : "yes" };
+    return { says: message.type === "CleanUp" ? "clean up" : "cleaned" };
   },
   narration: {
     sending: () => "",

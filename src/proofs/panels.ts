@@ -9,7 +9,7 @@ import { studyOfFinding } from "../lab-kit/charts/study-parts";
 import { framesOf } from "../lab-kit/charts/study-picture";
 import { runStudyTask } from "../lab-kit/charts/study-task";
 import { validateParameter } from "../lab-kit/settings";
-import { beatsOf, type Clip, lineOf, stopAt } from "../lab-kit/story/clip";
+import { beatsOf, type Clip, lineOf, restOf, stopAt } from "../lab-kit/story/clip";
 import { reelOf } from "../lab-kit/story/reel";
 import { violationAt } from "../lab-kit/story/subjects";
 import { figureWidth, type StaticFigure } from "../reading/figures/figure";
@@ -43,11 +43,12 @@ export const clipPicture = (clip: Clip, state = clip.to, space: Size = pictureSi
 export const spokenPicture = (clip: Clip): string =>
   reelOf(clip, fitDiagram(pictureSize).size).keyframe(stopAt(clip, clip.to)).description;
 
-/** Returns the picture's values at a clip's last frame, and then at each of its stops. */
+/** Returns the picture's values at a clip's resting frame, and then at each of its stops. */
 export function clipWatches(clip: Clip): readonly (Watches | undefined)[] {
   const reel = reelOf(clip, fitDiagram(pictureSize).size);
   const last = stopAt(clip, clip.to);
-  return Array.from({ length: last + 1 }, (_, at) => reel.keyframe(last - at).watches);
+  const stops = [stopAt(clip, restOf(clip)), ...Array.from({ length: last + 1 }, (_, at) => last - at)];
+  return [...new Set(stops)].map((stop) => reel.keyframe(stop).watches);
 }
 
 /** Draws a state exactly as the stage does, with the marks named in `lit`. */
@@ -65,7 +66,7 @@ export const phrasePanels = (clip: Clip, { phrases = [] }: Scene): readonly Pane
       : { label: `“${phrases[at]?.text}”`, marks: drawClip(clip, state, pictureSize, marks), lines: [] },
   );
 
-/** The last panel has every caption, and an earlier one only its own. */
+/** The last panel has every caption, and an earlier one only its own. A single panel shows the resting frame. */
 export function clipPanels(clip: Clip, label: string, frames: Frames): readonly Panel[] {
   const { presenter } = clip.lab;
   const steps = beatsOf(clip).map((beat, at) => {
@@ -79,9 +80,10 @@ export function clipPanels(clip: Clip, label: string, frames: Frames): readonly 
     return { number: at + 1, state: beat.to, lines };
   });
   const earlier = chooseFrames(steps, frames).slice(0, -1);
+  const last = frames === "last" ? restOf(clip) : clip.to;
   return [
     ...earlier.map(({ number, state, lines }) => ({ label: `Step ${number}`, marks: clipPicture(clip, state), lines })),
-    { label, marks: clipPicture(clip), lines: steps.flatMap(({ lines }) => lines) },
+    { label, marks: clipPicture(clip, last), lines: steps.flatMap(({ lines }) => lines) },
   ];
 }
 

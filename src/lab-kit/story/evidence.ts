@@ -1,4 +1,4 @@
-// Chooses the messages that explain a frame of a pair: the one at the rule's decision, and the answer that a client got.
+// Chooses the messages that explain a frame of a pair: the one at the decision, and a client's answer.
 import { deepEqual } from "../../kernel/canonical";
 import type { Packet } from "../../kernel/world";
 import { type EndedRun, observedAt } from "./ending";

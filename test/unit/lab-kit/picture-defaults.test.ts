@@ -6,6 +6,8 @@ import { findPictureFaults } from "../../../src/lab-kit/scenes/picture-faults";
 import { captionAt, type Clip, restOf, stopAt, stopsOf } from "../../../src/lab-kit/story/clip";
 import { reelOf } from "../../../src/lab-kit/story/reel";
 import { findLab } from "../../../src/labs";
+import { clipPanels } from "../../../src/proofs/panels";
+import { labelsIn } from "../../../src/proofs/transcript";
 import type { Scene } from "../../../src/reading/model/scene";
 import { diagramShapes } from "../../../src/views/diagram/diagram";
 import type { Keyframe } from "../../../src/views/diagram/keyframe";
@@ -108,6 +110,10 @@ describe("a remark with a switch", () => {
       expect(openingState(clipOf(scene), showing)).toEqual([DECISION, DECISION]);
       expect(stateAt(clipOf(scene), { phrase: Infinity })).toBe(DECISION);
     }
+  });
+
+  it("is drawn there in its proof", () => {
+    expect(labelsIn(clipPanels(clipOf(), "", "last")[0]!.marks)).toContain("is it current?");
   });
 
   it("rests on its first frame, with a caption, if it starts after the decision", () => {

@@ -130,7 +130,7 @@ const PROP_SIZES: Readonly<Record<PropMark["kind"], Size>> = {
   sign: { width: 32, height: 32 },
 };
 
-/** The least height at which a phone shows a notice with its detail and a status, and that at which it has a title too. */
+/** The least heights that fit a notice with its detail and a status, without a title and with one. */
 const COMPACT_PHONE = { plain: 168, titled: 225 };
 
 function usualHeight(mark: PropMark, m: Metrics): number {

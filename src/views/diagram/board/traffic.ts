@@ -131,7 +131,7 @@ function blockedRoute({ from, to }: Packet<unknown>, traffic: Traffic): Route | 
   return route && routeUpTo(route, Math.min(2 * crossShare(from, to, route, traffic), 1));
 }
 
-/** Whether the board's arrow between two marks only shows that they are connected, and so cannot stand for a message. */
+/** Whether the board's arrow between two marks only shows a connection, and so cannot stand for a message. */
 const isBareLink = (from: string, to: string, { board, canvas }: Traffic): boolean =>
   canvas.m.favoursMessages &&
   present(board.arrows).some(

@@ -419,7 +419,8 @@ export function runningOrder(material: Material): readonly Stop[] {
   const isAnnotated = remarks.length >= remarkStopsMin;
   const asked = askedFigureStops(material);
   const inPaper = [...asked, ...(paper ? paperStops(material, paper, hasAnswers) : [])];
-  const figures = isAnnotated && !hasAnswers ? [...asked, ...mainFigures(inPaper)] : inPaper;
+  const unremarked = inPaper.filter(({ spot }) => !remarks.some((stop) => stop.spot?.figure === spot?.figure));
+  const figures = isAnnotated && !hasAnswers ? [...asked, ...mainFigures(unremarked)] : inPaper;
   const { noun, own = [], added: addedIds = [] } = material;
   const isAdded = ({ id }: Stop): boolean => addedIds.includes(id);
   const added = addedIds.length > 0 ? spareStops(material, []).filter(isAdded) : [];

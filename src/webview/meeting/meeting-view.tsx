@@ -39,7 +39,7 @@ export function MeetingScreen(props: ScreenProps): JSX.Element {
       </section>
     );
   return (
-    <section class="meeting" aria-label="Meeting" onClick={keepLinks}>
+    <section class={meeting.isPreparing && isOverview ? "meeting preparing" : "meeting"} aria-label="Meeting" onClick={keepLinks}>
       {isOverview ? (
         <Overview meeting={meeting} />
       ) : stop.kind === "recap" && !detour ? (

@@ -61,6 +61,8 @@ export interface Stop extends MinutedQuestion, Drafted {
   /** A model's answer to the presenter's question, and the rule that it chose to switch off. */
   readonly answer?: SavedAnswer | undefined;
   readonly rule?: Switch | undefined;
+  /** Says which simulation an answer's run is in. */
+  readonly runCaption?: string | undefined;
   /** The names with which the presenter saw their run. */
   readonly casts?: Casts | undefined;
   /** Set on a figure that was chosen because the presenter asked about it. */

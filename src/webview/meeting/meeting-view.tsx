@@ -6,6 +6,7 @@ import { minuteLines } from "../../reading/meeting/public-recap";
 import { type LeftOver, leftOverLists } from "../../reading/meeting/recap";
 import { editionWarning, type Stop } from "../../reading/meeting/running-order";
 import { fixedTopics } from "../../reading/meeting/stop-topics";
+import { draftLabel } from "../../reading/model/draft-mark";
 import { type Casts, castsFor, type Scene, type Switch } from "../../reading/model/scene";
 import { useGuideLab } from "../player/guide-lab";
 import { rendered, renderedWithImages } from "../session/step-props";
@@ -110,7 +111,7 @@ function StopView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
                   {view.without ? (
                     <BrokenRule rule={view.without} casts={source.publicCasts ?? source.casts} />
                   ) : stop.answer ? (
-                    <ModelAnswer {...stop.answer} />
+                    <ModelAnswer meeting={meeting} answer={stop.answer} />
                   ) : (
                     <div {...renderedWithImages(answer)} />
                   )}
@@ -144,19 +145,28 @@ function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null
   const note = agenda.papers.find(({ id }) => id === source.reading)?.note;
   const warning = editionWarning(note, progress.detour ? progress.detour.label : stop.spot?.figure?.name);
   const isRevealed = Boolean(progress.detour) || view.isRevealed;
-  const { remark, question, casts: own }: Partial<Stop> = progress.detour ? {} : stop;
+  const { remark, question, casts: own, runCaption }: Partial<Stop> = progress.detour ? {} : stop;
   const casts =
     own ?? (remark ? (source.publicCasts ?? source.casts) : castsFor(guides, question?.reading ?? source.reading));
+  const lab = run?.target.lab ?? view.without?.lab;
+  const drafted = source.remarks.find(({ simulation }) => simulation && simulation.lab === lab)?.simulation;
+  // A model's simulation keeps its label wherever one of its runs came from.
+  const runNote = drafted ? (
+    <span {...rendered(`Simulation ${draftLabel.toLowerCase()}. ${drafted.summary}`)} />
+  ) : (
+    warning || runCaption
+  );
   if (view.without && !progress.detour)
     return (
       <SwitchStage
         key={JSON.stringify([stop.id, view.without])}
         scene={remark?.scene ?? noScene}
         rule={view.without}
+        note={runNote}
         casts={casts}
       />
     );
-  if (run) return <RunStage key={JSON.stringify(run)} {...{ run, casts, isRevealed, warning }} />;
+  if (run) return <RunStage key={JSON.stringify(run)} {...{ run, casts, isRevealed }} note={runNote} cited={progress.detour ? undefined : progress.cited} />;
   if (spot && source.pdf)
     return <PaperStage key={JSON.stringify([spot.page, spot.box, spot.marks])} pdf={source.pdf} spot={spot} />;
   const cue = stop.design?.scene.cue;

@@ -4,13 +4,14 @@ import { ellipsise, upperFirst } from "../../base/text";
 import { studyIds } from "../../labs/descriptions";
 import { type AnswerPicture, pictureOf } from "../../reading/ask/pictures";
 import { readSavedReply } from "../../reading/ask/saved-reply";
+import { stepsCitedIn } from "../../reading/ask/step-citations";
 import { unlinked } from "../../reading/meeting/agenda";
 import { isOnAgenda } from "../../reading/meeting/agenda-notes";
 import { citedPageSpot, noteSpot } from "../../reading/meeting/note-spots";
 import { plainLines } from "../../reading/meeting/public-recap";
 import type { Material, Stop } from "../../reading/meeting/running-order";
 import { pageSpot, placeSpot } from "../../reading/meeting/spots";
-import { blankQuestion, type QuestionTurn, turnsIn } from "../../reading/model/asked-question";
+import { blankQuestion, type QuestionTurn, splitRun, turnsIn } from "../../reading/model/asked-question";
 import { isSummary, placeName } from "../../reading/model/note";
 import { type QuestionRun, runOfScene } from "../../reading/model/scene";
 import { noteStopId, runStopId, type Talk } from "../../reading/path/talk";
@@ -19,8 +20,9 @@ import { publicNotes } from "../../reading/publishing/public-notes";
 import type { Note } from "../../wire/note";
 import { type LabTarget, labTarget } from "../../wire/run";
 import { labTargetOf } from "../platform/clicks";
+import { readFence, subjectFence } from "../session/ask/run-fence";
 
-export interface OwnMaterial extends Pick<Material, "reading" | "paper" | "remarks"> {
+export interface OwnMaterial extends Pick<Material, "reading" | "paper"> {
   /** The pictures that an answer may have chosen. */
   readonly pictures: readonly AnswerPicture[];
 }
@@ -48,8 +50,8 @@ function runOf({ lab, scenario, moment, step, casts: _casts, ...run }: LabTarget
 }
 
 /** Returns the first run that some rendered text links to. It plays up to its step, or else to its end. */
-function linkedRun(text: ParentNode | undefined): QuestionRun | undefined {
-  const link = text?.querySelector<HTMLElement>("[data-lab]");
+function linkedRun(text: ParentNode): QuestionRun | undefined {
+  const link = text.querySelector<HTMLElement>("[data-lab]");
   const target = link && labTargetOf(link);
   return target ? runOf({ ...target, step: target.step || undefined }) : undefined;
 }
@@ -95,21 +97,26 @@ function noteStop(material: OwnMaterial, note: Note): Stop {
   return { ...ownStop(noteStopId(note.id), label, heading), ...placesOf(material, note, note.body), wordsHtml, run };
 }
 
-function answerStop(material: OwnMaterial, note: Note, { question, answer }: QuestionTurn, index: number): Stop {
+function answerStop(material: OwnMaterial, note: Note, { question, answer, run: asked }: QuestionTurn, index: number): Stop {
   const { citation } = note;
-  const isBlank = question === blankQuestion && citation !== undefined;
+  const isBlank = question === blankQuestion && citation !== undefined && !asked;
   const heading = isBlank ? `What does this mean? (${placeName(citation)})` : plainLines(question).join(" ");
-  const picture = answer && pictureOf(readSavedReply(answer.text), material.pictures);
+  const reply = readSavedReply(answer?.text ?? "");
+  const picture = pictureOf(reply, material.pictures);
   const places = placesOf(material, note, question);
   const figure = picture?.kind === "figure" && material.paper ? placeSpot(material.paper, picture.name) : undefined;
-  const earlierAnswers = turnsIn(note.body).filter((turn, at) => turn.answer && at < index).length;
-  const rendered = answer && parsed(note.html ?? "").querySelectorAll("blockquote.model-answer")[earlierAnswers];
+  const subject = stepsCitedIn(reply).length > 0 ? subjectFence(turnsIn(note.body), index) : asked;
+  const fence = splitRun(answer?.text ?? "").run ?? subject;
+  const { target, caption } = (fence && readFence(fence)) || {};
+  const pictured = picture?.kind === "scene" ? runOfScene(picture.remark.scene) : undefined;
   return {
     ...ownStop(noteStopId(note.id, index === 0 ? undefined : question), "A question", heading),
     ...places,
     spot: places.spot?.figure ? places.spot : (figure ?? places.spot),
     answer,
-    run: linkedRun(rendered) ?? (picture?.kind === "scene" ? runOfScene(picture.remark.scene) : undefined),
+    run: target ? runOf({ ...target, step: undefined }) : pictured,
+    runCaption: caption,
+    casts: target?.casts,
     rule: picture?.kind === "rule" ? { lab: picture.rule.lab, id: picture.rule.id, sentence: "" } : undefined,
   };
 }
@@ -131,22 +138,18 @@ export function noteStops(
 }
 
 /** A protocol's run waits at its step until the presenter plays it. */
-export function runStop({ remarks = [] }: OwnMaterial, title: string, target: LabTarget, id = runStopId(target)): Stop {
+export function runStop(title: string, target: LabTarget, id = runStopId(target)): Stop {
   const isChart = studyIds.includes(target.lab);
-  const isDraft = remarks.some(
-    ({ isDraft: isDrafted, scene }) => isDrafted && runOfScene(scene)?.target.lab === target.lab,
-  );
   return {
     ...ownStop(id, isChart ? "A chart" : "A run", title),
     run: { ...runOf(target), ...(!isChart && { waits: true }) },
     casts: target.casts,
-    ...(isDraft && { isDraft }),
   };
 }
 
 /** Returns a stop for each run that a talk holds, unless it cannot be read. */
-export const runStops = (material: OwnMaterial, talk: Talk): readonly Stop[] =>
+export const runStops = (talk: Talk): readonly Stop[] =>
   Object.entries(talk).flatMap(([id, { run, title }]) => {
     const target = run && labTarget.safeParse(run).data;
-    return target ? runStop(material, title || "A run", target, id) : [];
+    return target ? runStop(title || "A run", target, id) : [];
   });

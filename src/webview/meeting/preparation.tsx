@@ -33,13 +33,13 @@ export function useOffers({ source, talk, playedRuns, allStops, isPreparing }: M
     const unplaced = { ...source, paper: undefined };
     const stops = [
       ...noteStops(unplaced, source.notes, () => true),
-      ...runStops(source, talk),
+      ...runStops(talk),
       ...allStops.filter(({ isPersonal, remark }) => isPersonal && !remark),
       ...spareStops(unplaced, []).filter(({ isPersonal }) => isPersonal),
     ];
     const played = playedRuns
       .filter(({ target }) => !talk[runStopId(target)])
-      .map(({ title, target }) => ({ stop: runStop(source, title, target), entry: { title, run: target } }));
+      .map(({ title, target }) => ({ stop: runStop(title, target), entry: { title, run: target } }));
     return uniqueBy([...stops.map((stop) => ({ stop: titled(stop, talk) })), ...played], ({ stop }) => stop.id);
   }, [allStops, playedRuns.length, isPreparing]);
 }

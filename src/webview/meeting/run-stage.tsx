@@ -12,6 +12,7 @@ import {
   sceneOfRun,
   withSettingsOf,
 } from "../../reading/model/scene";
+import type { CitedSteps } from "../../reading/ask/step-citations";
 import { useGuideLab } from "../player/guide-lab";
 import { ChartScene } from "../stage/chart-scene";
 import { useClipPlayback } from "../player/clip/clip-playback";
@@ -28,12 +29,14 @@ import { useSize } from "../ui/use-size";
 interface RunProps {
   readonly run: QuestionRun;
   readonly isRevealed: boolean;
+  /** The steps to play, in place of the whole run. */
+  readonly cited?: CitedSteps | undefined;
 }
 
 /** The picture is laid out for a frame of this size, and magnified to fill a larger one. */
 const frameSize = { width: 560, height: 370 };
 
-type StageProps = RunProps & { readonly casts: Casts; readonly warning: string | undefined };
+type StageProps = RunProps & { readonly casts: Casts; readonly note: ComponentChildren };
 
 function Magnified({ children }: { readonly children: ComponentChildren }): JSX.Element {
   const [frame, { width, height }] = useSize<HTMLDivElement>(frameSize);
@@ -45,7 +48,7 @@ function Magnified({ children }: { readonly children: ComponentChildren }): JSX.
   );
 }
 
-export function RunStage({ casts, warning, ...props }: StageProps): JSX.Element {
+export function RunStage({ casts, note, ...props }: StageProps): JSX.Element {
   const { run, isRevealed } = props;
   const { target } = run;
   const { lab, error } = useGuideLab(target.lab, casts);
@@ -58,17 +61,17 @@ export function RunStage({ casts, warning, ...props }: StageProps): JSX.Element 
       ) : (
         lab && <CuedRun lab={lab} {...props} />
       )}
-      {warning && <p role="note">{warning}</p>}
+      {note && <p role="note">{note}</p>}
     </Magnified>
   );
 }
 
 /** Shows a remark's picture without one of its rules. */
-export function SwitchStage({ casts, ...placed }: PlacedSwitch & { readonly casts: Casts }): JSX.Element {
+export function SwitchStage({ casts, note, ...placed }: PlacedSwitch & Pick<StageProps, "casts" | "note">): JSX.Element {
   const { scene, rule } = placed;
   const { lab, error } = useGuideLab(rule.lab, casts);
   const chart = rule.settings === undefined ? undefined : runOfScene(withSettingsOf(scene, rule));
-  if (chart) return <RunStage run={chart} casts={casts} warning={undefined} isRevealed />;
+  if (chart) return <RunStage run={chart} casts={casts} note={note} isRevealed />;
   const showing = { id: 0, scene, plays: true, isAsking: false };
   return (
     <Magnified>
@@ -76,6 +79,7 @@ export function SwitchStage({ casts, ...placed }: PlacedSwitch & { readonly cast
       {lab && lab.kind !== "study" && (
         <SwitchScene {...{ lab, placed, showing }} scenes={[scene]} replaced={scene} startsWithout />
       )}
+      {note && <p role="note">{note}</p>}
     </Magnified>
   );
 }
@@ -90,10 +94,10 @@ export function PlayedStage({ clip }: { readonly clip: Clip }): JSX.Element {
   );
 }
 
-function CuedRun({ lab, run: { target, ...options }, isRevealed }: RunProps & { readonly lab: Lab }): JSX.Element {
+function CuedRun({ lab, run: { target, ...options }, isRevealed, cited }: RunProps & { readonly lab: Lab }): JSX.Element {
   const { run, ...place } = target;
   const played = useMemo(() => playCue(lab, { ...run, ...place }, options), [lab]);
-  return <Run {...{ played, isRevealed }} hidden={options.hide} />;
+  return <Run {...{ played, isRevealed, cited }} hidden={options.hide} />;
 }
 
 type PlayedProps = Readonly<{
@@ -101,6 +105,7 @@ type PlayedProps = Readonly<{
   from?: number;
   isRevealed: boolean;
   hidden?: readonly string[] | undefined;
+  cited?: CitedSteps | undefined;
 }>;
 
 /** Moves the focus after the next render, which removes the button that has it. */
@@ -109,16 +114,17 @@ const focusNext = (selector: string): void =>
     document.querySelector<HTMLElement>(`.meeting-run ${selector}`)?.focus({ preventScroll: true }),
   );
 
-function Run({ played, from = 0, isRevealed, hidden = [] }: PlayedProps): JSX.Element {
+function Run({ played, from = 0, isRevealed, hidden = [], cited }: PlayedProps): JSX.Element {
   const setUp = useMemo(() => played.waitsAt ?? setUpOf(played, played.to), [played]);
+  const restsAt = Math.min(cited?.last ?? played.to, played.to);
   const clip = useMemo(
-    () => (isRevealed ? clipOf(played, 0, played.to) : clipOf(played, 0, setUp, { hidden })),
-    [played, isRevealed],
+    () => (isRevealed ? clipOf(played, 0, played.to, { restsAt }) : clipOf(played, 0, setUp, { hidden })),
+    [played, isRevealed, cited],
   );
   const [wasRevealed] = useState(isRevealed);
   // A run that waited at its end has nothing left to play, so it starts again.
   const startsOver = isRevealed && (wasRevealed || setUp >= played.to);
-  const [playback, status] = useClipPlayback(clip, startsOver ? from : setUp);
+  const [playback, status] = useClipPlayback(clip, cited ? cited.first - 1 : startsOver ? from : setUp, isRevealed ? restsAt : setUp);
   const [turn, setTurn] = useState<Takeover>();
   useLayoutEffect(() => setTurn(undefined), [clip]);
   const takeControls = (): void => {

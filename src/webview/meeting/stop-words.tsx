@@ -6,10 +6,12 @@ import type { Evidence } from "../../reading/ask/evidence";
 import { silenceLabel } from "../../reading/ask/reply";
 import type { Inline } from "../../reading/ask/reply-inlines";
 import { readSavedReply } from "../../reading/ask/saved-reply";
+import { type CitedSteps, citedSteps, stepsText } from "../../reading/ask/step-citations";
 import { spanSpot } from "../../reading/meeting/spots";
 import type { SavedAnswer } from "../../reading/model/asked-question";
 import { CitedClaims } from "../session/ask/cited-claims";
 import { InlineView, ReplyBlocks } from "../session/ask/reply-views";
+import { Button } from "../ui/button";
 import { useSize } from "../ui/use-size";
 import type { Meeting } from "./use-meeting";
 
@@ -63,10 +65,10 @@ export function PagedWords({ meeting, children }: Props): JSX.Element {
   );
 }
 
-function claimViews(inlines: readonly Inline[]): ComponentChildren {
+function claimViews(inlines: readonly Inline[], play: (steps: CitedSteps) => void): ComponentChildren {
   return claimsIn(inlines).map(({ inlines: own, evidence }) => {
     const words = own.map((inline) => <InlineView {...inline} />);
-    const found = evidence.find((quoted) => quoted !== "");
+    const found = evidence.find((quoted) => quoted !== "" && citedSteps(quoted).length === 0);
     return (
       <>
         {found === undefined ? (
@@ -76,13 +78,20 @@ function claimViews(inlines: readonly Inline[]): ComponentChildren {
             {words}
           </span>
         )}
+        {evidence.flatMap(citedSteps).map((steps) => (
+          <Button variant="link" class="meeting-step" onClick={() => play(steps)}>
+            {stepsText(steps)}
+          </Button>
+        ))}
         {evidence.includes("") && <span class="evidence-missing">not found in the paper</span>}
       </>
     );
   });
 }
 
-export function ModelAnswer({ text, isUnfinished }: SavedAnswer): JSX.Element {
+/** A claim that cites steps plays them in the stop's run. */
+export function ModelAnswer({ meeting, answer }: Pick<Props, "meeting"> & { readonly answer: SavedAnswer }): JSX.Element {
+  const { text, isUnfinished } = answer;
   const { blocks, isPaperSilent } = useMemo(() => readSavedReply(text), [text]);
   return (
     <div>
@@ -91,7 +100,7 @@ export function ModelAnswer({ text, isUnfinished }: SavedAnswer): JSX.Element {
           <b>{silenceLabel}</b>
         </p>
       )}
-      <ReplyBlocks blocks={blocks} line={claimViews} />
+      <ReplyBlocks blocks={blocks} line={(inlines) => claimViews(inlines, (cited) => meeting.set({ cited }))} />
       {isUnfinished && (
         <p>
           <b>This answer is unfinished.</b>

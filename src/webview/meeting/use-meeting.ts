@@ -1,5 +1,6 @@
 // The state of the shared screen: the running order, the position in it, and the ways to move on.
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
+import type { CitedSteps } from "../../reading/ask/step-citations";
 import { recapMessage } from "../../reading/chat/message-format";
 import type { AgendaQuestion } from "../../reading/meeting/agenda";
 import { acceptedIds, arranged, isAccepted, titled, withOrder } from "../../reading/meeting/arrangement";
@@ -36,6 +37,8 @@ interface Progress extends Position {
   readonly stop: string;
   readonly hands?: Hands;
   readonly isEditing?: boolean;
+  /** The steps of the stop's run that a claim in its answer has led to. */
+  readonly cited?: CitedSteps;
 }
 
 /** Records the members' questions that the room has seen, and files them as answered once minutes are being taken. */
@@ -66,7 +69,7 @@ function useAllStops(props: ScreenProps, source: ReturnType<typeof useMaterial>,
   const { paper, runs, reading, remarks, brief, notes, pictures } = source;
   return useMemo(() => {
     const isInTalk = (id: string): boolean => isAccepted(talk, id);
-    const own = [...noteStops(source, notes, isInTalk), ...runStops(source, talk).filter(({ id }) => isInTalk(id))];
+    const own = [...noteStops(source, notes, isInTalk), ...runStops(talk).filter(({ id }) => isInTalk(id))];
     return runningOrder({ ...source, questions, askedAt, own, added: acceptedIds(talk), leftOver, noun, simulation })
       .filter(({ id, isPersonal }) => !isPersonal || isPreparing || isInTalk(id))
       .map((stop) => titled(stop, talk));

@@ -40,7 +40,11 @@ export function MeetingScreen(props: ScreenProps): JSX.Element {
       </section>
     );
   return (
-    <section class={meeting.isPreparing && isOverview ? "meeting preparing" : "meeting"} aria-label="Meeting" onClick={keepLinks}>
+    <section
+      class={meeting.isPreparing && isOverview ? "meeting preparing" : "meeting"}
+      aria-label="Meeting"
+      onClick={keepLinks}
+    >
       {isOverview ? (
         <Overview meeting={meeting} />
       ) : stop.kind === "recap" && !detour ? (
@@ -166,7 +170,15 @@ function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null
         casts={casts}
       />
     );
-  if (run) return <RunStage key={JSON.stringify(run)} {...{ run, casts, isRevealed }} note={runNote} cited={progress.detour ? undefined : progress.cited} />;
+  if (run)
+    return (
+      <RunStage
+        key={JSON.stringify(run)}
+        {...{ run, casts, isRevealed }}
+        note={runNote}
+        cited={progress.detour ? undefined : progress.cited}
+      />
+    );
   if (spot && source.pdf)
     return <PaperStage key={JSON.stringify([spot.page, spot.box, spot.marks])} pdf={source.pdf} spot={spot} />;
   const cue = stop.design?.scene.cue;

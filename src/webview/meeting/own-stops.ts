@@ -97,7 +97,12 @@ function noteStop(material: OwnMaterial, note: Note): Stop {
   return { ...ownStop(noteStopId(note.id), label, heading), ...placesOf(material, note, note.body), wordsHtml, run };
 }
 
-function answerStop(material: OwnMaterial, note: Note, { question, answer, run: asked }: QuestionTurn, index: number): Stop {
+function answerStop(
+  material: OwnMaterial,
+  note: Note,
+  { question, answer, run: asked }: QuestionTurn,
+  index: number,
+): Stop {
   const { citation } = note;
   const isBlank = question === blankQuestion && citation !== undefined && !asked;
   const heading = isBlank ? `What does this mean? (${placeName(citation)})` : plainLines(question).join(" ");

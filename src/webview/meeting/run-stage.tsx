@@ -67,7 +67,11 @@ export function RunStage({ casts, note, ...props }: StageProps): JSX.Element {
 }
 
 /** Shows a remark's picture without one of its rules. */
-export function SwitchStage({ casts, note, ...placed }: PlacedSwitch & Pick<StageProps, "casts" | "note">): JSX.Element {
+export function SwitchStage({
+  casts,
+  note,
+  ...placed
+}: PlacedSwitch & Pick<StageProps, "casts" | "note">): JSX.Element {
   const { scene, rule } = placed;
   const { lab, error } = useGuideLab(rule.lab, casts);
   const chart = rule.settings === undefined ? undefined : runOfScene(withSettingsOf(scene, rule));
@@ -94,7 +98,12 @@ export function PlayedStage({ clip }: { readonly clip: Clip }): JSX.Element {
   );
 }
 
-function CuedRun({ lab, run: { target, ...options }, isRevealed, cited }: RunProps & { readonly lab: Lab }): JSX.Element {
+function CuedRun({
+  lab,
+  run: { target, ...options },
+  isRevealed,
+  cited,
+}: RunProps & { readonly lab: Lab }): JSX.Element {
   const { run, ...place } = target;
   const played = useMemo(() => playCue(lab, { ...run, ...place }, options), [lab]);
   return <Run {...{ played, isRevealed, cited }} hidden={options.hide} />;
@@ -124,7 +133,11 @@ function Run({ played, from = 0, isRevealed, hidden = [], cited }: PlayedProps):
   const [wasRevealed] = useState(isRevealed);
   // A run that waited at its end has nothing left to play, so it starts again.
   const startsOver = isRevealed && (wasRevealed || setUp >= played.to);
-  const [playback, status] = useClipPlayback(clip, cited ? cited.first - 1 : startsOver ? from : setUp, isRevealed ? restsAt : setUp);
+  const [playback, status] = useClipPlayback(
+    clip,
+    cited ? cited.first - 1 : startsOver ? from : setUp,
+    isRevealed ? restsAt : setUp,
+  );
   const [turn, setTurn] = useState<Takeover>();
   useLayoutEffect(() => setTurn(undefined), [clip]);
   const takeControls = (): void => {

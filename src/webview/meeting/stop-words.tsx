@@ -90,7 +90,10 @@ function claimViews(inlines: readonly Inline[], play: (steps: CitedSteps) => voi
 }
 
 /** A claim that cites steps plays them in the stop's run. */
-export function ModelAnswer({ meeting, answer }: Pick<Props, "meeting"> & { readonly answer: SavedAnswer }): JSX.Element {
+export function ModelAnswer({
+  meeting,
+  answer,
+}: Pick<Props, "meeting"> & { readonly answer: SavedAnswer }): JSX.Element {
   const { text, isUnfinished } = answer;
   const { blocks, isPaperSilent } = useMemo(() => readSavedReply(text), [text]);
   return (

@@ -1,0 +1,93 @@
+// From a PDF that belongs to no session to a talk, which is given after a restart.
+import { expect, test } from "vitest";
+import { eventually } from "../../e2e/panels";
+import { step } from "../../editor/step";
+import { ferryPdf } from "../../papers/ferry";
+import { ferryReply } from "../../papers/ferry-commentary";
+import { home } from "../../stand-in/window";
+import { findings } from "../findings";
+import { besideText } from "../paper-parts";
+import { openPdf, pdfPath } from "../session-page";
+
+test("a commentary, a note and a run become a talk that survives its tab", async () => {
+  const { editor, window, ...opened } = await openPdf(ferryPdf(), { viewport: { width: 1280, height: 720 } });
+  let { page } = opened;
+  const meeting = () => page.getByRole("region", { name: "Meeting" });
+  const press = (name: string | RegExp) => page.getByRole("button", { name, exact: true }).click();
+  const headings = () => meeting().locator("li > button:not([data-kind=other]) > span:last-child").allTextContents();
+
+  await step("the presenter has the paper explained, writes a note, and adds a run at its step", async () => {
+    await besideText(page).getByRole("button", { name: "Explain this paper" }).click();
+    await page.getByLabel("Paste the reply").evaluate((field, text) => {
+      const clipboardData = new DataTransfer();
+      clipboardData.setData("text/plain", text);
+      field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+    }, ferryReply);
+    await besideText(page).getByText("3 remarks by a chat assistant").first().waitFor();
+    await press("Write a note");
+    await page.keyboard.type("Key point\nSeal first.");
+    await page.keyboard.press("Control+Enter");
+    await opened.call("playBeside", { lab: "raft", scenario: "disk-lost", step: 5 });
+    await press("Options");
+    await page.getByRole("group", { name: "Options" }).getByRole("button", { name: "Add to my talk" }).click();
+  });
+
+  await step("the order is prepared without filling the window", async () => {
+    await press("My talk");
+    await press("Add from my notes and answers");
+    await meeting().getByRole("checkbox", { name: "Key point" }).check();
+    await meeting().getByLabel("Length").fill("20");
+    await meeting().getByRole("group", { name: "Raft" }).getByRole("button", { name: "Change the heading" }).click();
+    await page.keyboard.type("A lost disk\n");
+    const card = (name: string) => meeting().getByRole("button", { name });
+    await card("Key point").dragTo(card("Why not agree at once?"));
+    await card("A lost disk").dragTo(card("Key point"));
+    await eventually(async () => (await headings()).slice(0, 3)).toEqual([
+      "The paper in brief",
+      "A lost disk",
+      "Key point",
+    ]);
+    expect(await findings(page, "the preparation")).toEqual([]);
+    expect(window.activeTab.sent("fillWindow")).toEqual([]);
+  });
+
+  await step("a new window has the same talk", async () => {
+    const before = await headings();
+    await editor.settled();
+    expect(JSON.stringify(editor.disk.textsUnder(home))).toContain("A lost disk");
+    await window.close();
+    await window.start();
+    ({ page } = await window.openFile(pdfPath));
+    await press("My talk");
+    await eventually(headings).toEqual(before);
+  });
+
+  await step("the brief makes one point at a time, with its label", async () => {
+    await press(/^Begin/);
+    await meeting().getByText("20 min left").waitFor();
+    await meeting().getByText("Drafted by an assistant").waitFor();
+    const words = meeting().getByRole("status", { name: "The main points" });
+    const isInView = async (text: string): Promise<boolean> => {
+      const { x } = (await words.getByText(text).boundingBox())!;
+      return x > 0 && x < 640;
+    };
+    expect([await isInView("The idea"), await isInView("It assumes")]).toEqual([true, false]);
+    await press(/^More/);
+    await eventually(() => isInView("It assumes")).toBe(true);
+    expect(await findings(page, "the brief in a meeting")).toEqual([]);
+    expect(window.activeTab.sent("fillWindow")).toEqual([{ isOn: true }]);
+    await press(/^More/);
+    await press(/^Next: A run/);
+  });
+
+  await step("the run waits at its step, and then plays on", async () => {
+    await meeting().locator("svg.scene").waitFor();
+    const lastStop = async () => Number(await meeting().getByRole("slider").getAttribute("max"));
+    const waiting = await lastStop();
+    expect([waiting > 0, await meeting().getByRole("slider").inputValue()]).toEqual([true, String(waiting)]);
+    await press(/^Play it/);
+    await eventually(lastStop).toBeGreaterThan(waiting);
+    await press(/^Next: A note/);
+    await meeting().getByText("Seal first.").waitFor();
+  });
+});

@@ -1,0 +1,160 @@
+// Nothing personal reaches the meeting's screen, its minutes or its recap unless the presenter has put it there.
+import { render } from "preact";
+import { act } from "preact/test-utils";
+import { expect, it, onTestFinished, vi } from "vitest";
+import type { Agenda } from "../../../../src/reading/meeting/agenda";
+import type { MinutedQuestion, MinutesEntry } from "../../../../src/reading/minutes/minutes";
+import { withAnswer, withFollowUp } from "../../../../src/reading/model/asked-question";
+import { noteStopId, type Talk } from "../../../../src/reading/path/talk";
+import type { Remark, Remarks } from "../../../../src/reading/remarks/remark";
+import type { ScreenProps } from "../../../../src/webview/meeting/meeting-model";
+import { MeetingScreen } from "../../../../src/webview/meeting/meeting-view";
+import { createStore } from "../../../../src/webview/platform/store";
+import { DraftStore } from "../../../../src/wire/drafts/draft-store";
+import type { Note } from "../../../../src/wire/note";
+import { openPage } from "../page";
+
+const noteOf = (id: string, body: string, more: Partial<Note> = {}): Note => ({
+  id,
+  body,
+  html: `<p>${body.replaceAll("\n", "<br>\n")}</p>`,
+  kind: "note",
+  done: false,
+  audience: "personal",
+  target: { session: "s" },
+  created: "",
+  modified: "",
+  ...more,
+});
+const answered = (body: string, text: string): string => withAnswer(body, { model: "Oracle", text });
+const thread = answered(withFollowUp(answered("Why ZqFirst?", "ZqBecause."), "Why wait?"), "Clocks drift.");
+const notes = [
+  noteOf("n-key", "Key point\nReads are local."),
+  noteOf("n-other", "ZqOther thought"),
+  noteOf("n-tagged", "ZqTagged #private"),
+  noteOf("n-covered", "ZqCovered", { coveredBy: "file" }),
+  noteOf("n-theirs", "ZqTheirs", { author: "Mei", audience: "group" }),
+  noteOf("n-thread", thread, { kind: "question" }),
+];
+const remarkOf = (headline: string): Remark => ({
+  id: headline,
+  step: "",
+  scene: { id: "", cue: { kind: "title" }, headline, switches: [] },
+  fragments: [{ words: "A passage" }],
+  paragraphs: ["An explanation."],
+  walkthrough: [],
+  text: "",
+  symbols: [],
+  isDraft: true,
+});
+const commentary: Remarks = { remarks: ["One?", "Two?", "Three?", "ZqSpare?"].map(remarkOf), casts: {} };
+const agenda = { title: "T", questions: [], papers: [{ id: "p" }], minuted: [], members: [], charts: [], labs: [] };
+const included = (...ids: readonly string[]): Talk => Object.fromEntries(ids.map((id) => [id, { isIncluded: true }]));
+
+async function lead(talk: Talk, isPreparing = true) {
+  const Observer = class {
+    observe = vi.fn();
+    disconnect = vi.fn();
+  };
+  const copied: string[] = [];
+  const page = openPage("<main></main>", {
+    ResizeObserver: Observer,
+    MutationObserver: Observer,
+    navigator: { clipboard: { writeText: async (text: string) => void copied.push(text) } },
+  });
+  Object.assign(document, { fonts: new EventTarget() });
+  Object.assign(Element.prototype, { scrollTo: vi.fn(), scrollIntoView: vi.fn() });
+  const root = page.find("main");
+  const filed = new Map<string, MinutesEntry & MinutedQuestion>();
+  const entry = (id: string): MinutesEntry => filed.get(id) ?? { text: "", answered: false };
+  const state = { point: "", talk, notes, proceedings: { shown: [], isMinuted: false, isPreparing } };
+  const actions: Partial<ScreenProps["actions"]> = {
+    drafts: new DraftStore(async () => {}),
+    revision: createStore(0, (count) => count),
+    minutes: { entry, status: { kind: "saved" } } as never,
+    edit: ({ id, text: heading }, change) => filed.set(id, { id, ...entry(id), ...change, heading } as never),
+    turnTo: (id = "") => (state.point = id),
+    changeTalk: (change) => (state.talk = change(state.talk)),
+    begin: () => (state.proceedings = { ...state.proceedings, isPreparing: false }),
+    setShown: vi.fn(),
+    restartClock: vi.fn(),
+  };
+  const fixed = {
+    agenda: { group: "", day: "", ...agenda } as unknown as Agenda,
+    actions,
+    askedAt: {},
+    shared: [],
+    playedRuns: [],
+    lengthMinutes: 20,
+    hasNotesLoaded: true,
+    guides: { readings: [], scenes: [], casts: {} },
+    papers: { open: vi.fn(), loads: createStore(new Map([["p", {}]]), (loads) => loads) },
+    loadCommentary: async () => commentary,
+  };
+  const draw = async (change?: () => void): Promise<string> => {
+    const props = () => ({ ...fixed, ...state }) as unknown as ScreenProps;
+    await act(async () => change?.());
+    await act(async () => render(<MeetingScreen {...props()} />, root));
+    return root.innerHTML;
+  };
+  onTestFinished(() => render(null, root));
+  await draw();
+  await vi.waitFor(async () => expect(await draw()).not.toContain("The idea"));
+  const press = (words: string) =>
+    draw(() =>
+      [...root.querySelectorAll<HTMLElement>("button, label")]
+        .find((each) => each.textContent.includes(words))!
+        .click(),
+    );
+  /** Takes minutes at every stop, copies the recap, and returns each screen on the way. */
+  const present = async (): Promise<string> => {
+    const screens = [await press("PgDn"), await press(" of "), await press("Overview")];
+    while (copied.length === 0 && screens.length < 40) {
+      await draw(() => void actions.drafts?.put({ type: "question", key: "agenda", text: "Agreed", by: "" }));
+      screens.push(await press("PgDn"));
+    }
+    return screens.join("\n");
+  };
+  return { draw, press, present, state, filed, copied };
+}
+
+it("a note that was not added never appears on the meeting's screen, in its minutes or in the recap", async () => {
+  const { draw, present, filed, copied } = await lead(
+    included(noteStopId("n-key"), noteStopId("n-thread", "Why wait?")),
+  );
+  expect(await draw()).not.toContain("Zq");
+  const screens = await present();
+  for (const shown of ["Key point", "Reads are local.", "Clocks drift.", "Answer by Oracle (a language model)"])
+    expect(screens).toContain(shown);
+  expect(screens).toMatch(/Drafted by an assistant<\/p>(?:(?!<header)[^])*Two\?/);
+  expect(screens).not.toContain("my notes and answers");
+  expect(copied[0]).toMatch(/Two\? \(drafted by an assistant\)\n• Agreed[^]*Key point\n• Agreed/);
+  expect(screens + copied.join()).not.toContain("Zq");
+  // Minutes may be published, so they have not even the words that were added.
+  expect(JSON.stringify([...filed])).not.toMatch(/Zq|Key point|Why wait|Two\?/);
+});
+
+it("offers the other notes, answers and remarks on request before the meeting, but none that is private", async () => {
+  const { press, present } = await lead({});
+  const offered = await press("Add from my notes");
+  expect(offered.match(/Zq\w+/g)).toEqual(["ZqOther", "ZqFirst", "ZqSpare"]);
+  await press("ZqOther");
+  expect(new Set((await present()).match(/Zq\w+/g))).toEqual(new Set(["ZqOther"]));
+});
+
+it("leaves out an added note that has become private or has gone, and says so only in the preparation", async () => {
+  const { draw, present } = await lead(included(...["n-tagged", "n-covered", "n-gone"].map((id) => noteStopId(id))));
+  expect(await draw()).toContain("3 stops are left out");
+  expect(await present()).not.toMatch(/Zq|left out/);
+});
+
+it("shows none of a commentary that the presenter has not accepted", async () => {
+  const { present } = await lead({}, false);
+  expect(await present()).not.toMatch(/One\?|explanation|Zq/);
+});
+
+it("replaces a question's words with its new heading, in the recap too", async () => {
+  const { present, copied } = await lead({ [noteStopId("n-thread")]: { isIncluded: true, title: "The reason" } });
+  expect((await present()) + copied.join()).not.toContain("ZqFirst");
+  expect(copied[0]).toContain("The reason\n• Agreed");
+});

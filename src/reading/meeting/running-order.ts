@@ -361,7 +361,7 @@ function askedFigureStops(material: Material): readonly Stop[] {
   });
 }
 
-/** Returns the stop that opens with the brief, and the question on the evidence with the brief's doubts as its answer. */
+/** Returns the stop with the brief, and the question on the evidence with the brief's doubts as its answer. */
 function briefStops(
   { brief, hasPersonalRemarks }: Material,
   evidence: Stop | undefined,

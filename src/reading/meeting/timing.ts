@@ -32,7 +32,7 @@ function priorityOf({ id, kind, remark, run, spot, isAskedAbout, question, words
   return remark && !spot?.figure ? 1 : 3;
 }
 
-/** Returns the ids of the suggested stops to drop so that the rest take at most `minutes`, or come as close as they can. */
+/** Returns the ids of the suggested stops to drop so that the rest fit in `minutes`, or come as close as they can. */
 export function stopsToTrim(stops: readonly Stop[], talk: Talk, minutes: number): readonly string[] {
   const candidates = stops
     .filter((stop) => priorityOf(stop) !== undefined && !talk[stop.id]?.isIncluded && !talk[stop.id]?.title)

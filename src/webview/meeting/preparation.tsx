@@ -90,7 +90,8 @@ export function PreparationBar({ meeting, offerCount, isOffering, toggleOffers }
         )}
         {offerCount > 0 && (
           <Button variant={isOffering ? "secondary" : "primary"} aria-expanded={isOffering} onClick={toggleOffers}>
-            <Icon name={isOffering ? "close" : "plus"} /> {isOffering ? "Hide" : "Add from"} my notes and answers
+            <Icon name={isOffering ? "close" : "plus"} />{" "}
+            {isOffering ? "Hide my notes and answers" : "Add from my notes and answers"}
           </Button>
         )}
       </div>

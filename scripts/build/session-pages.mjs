@@ -23,6 +23,7 @@ const parts = {
   "read-it": "src/webview/session/paper/read-it.tsx",
   discussion: "src/webview/session/lazy-discussion.ts",
   ask: "src/webview/session/ask/lazy-ask.ts",
+  drafting: "src/webview/session/ask/prepare-simulation.ts",
   meeting: "src/webview/meeting/meeting-view.tsx",
   "run-view": "src/webview/pages/session/run-view.tsx",
   paper: "src/webview/pdf/paper-controller.tsx",

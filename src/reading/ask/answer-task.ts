@@ -100,7 +100,7 @@ export function answerTask(question: Question, progress: AnswerProgress): Task<A
       hasPaper: paper !== undefined,
       extras: `${passage || sent.length > 1 ? ", " : " and "}${joinList(sent)}${guides}`,
       neededCrops,
-      followUp: followUpHeading(progress),
+      chatHeading: followUpHeading(progress),
     },
     progress,
     exchange: (limits) => exchangeFor(question, progress, limits),

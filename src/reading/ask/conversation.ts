@@ -265,6 +265,7 @@ function proceed<P, C>(before: ConversationState<P, C>, task: Prepared<P, C>, li
   if (task.kind === "done")
     return [enter({ ...before, unsaved: [...before.unsaved, ...task.changes] }, { kind: "idle" })];
   const state = { ...before, progress: task.progress };
+  if (task.kind === "failed") return [fail(state, task.failure)];
   const model = state.route === "usual" && list.models.find(({ id }) => id === list.allowed);
   const needsWarning =
     model && !model.takesPictures && task.contents.neededCrops.length > 0 && state.chosen !== model.id;

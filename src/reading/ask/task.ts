@@ -57,8 +57,8 @@ export interface Contents {
   readonly extras: string;
   /** The pictures without which the reply would be a guess. */
   readonly neededCrops: readonly Crop[];
-  /** Why a reader must go back to their chat, if the request follows up its reply. */
-  readonly followUp?: string | undefined;
+  /** Replaces the usual heading above a request that is to be copied into a chat. */
+  readonly chatHeading?: string | undefined;
 }
 
 /** `Progress` is what the replies so far have established, and `Change` is something to save. */
@@ -77,6 +77,8 @@ export type Prepared<Progress, Change> =
   | { readonly kind: "private" }
   /** The reader's text may hold more than they meant to send, so they must see it first. */
   | { readonly kind: "review"; readonly text: string }
+  /** The replies have led nowhere. Another attempt starts from `progress`. */
+  | { readonly kind: "failed"; readonly failure: Failure; readonly progress: Progress }
   | { readonly kind: "done"; readonly changes: readonly Change[] };
 
 /** The author of a reply that the reader has pasted. */

@@ -3,7 +3,7 @@ import type { languageModelPageContract } from "../../../wire/language-model";
 import type { RpcParams } from "../../../wire/rpc";
 import { createStore } from "../../platform/store";
 import type { Receivers } from "../../session/ask/conversation";
-import type { CommentaryConversation, Conversations, MapStore } from "../../session/ask/conversations";
+import type { CommentaryWork, Conversations, MapStore, SimulationWork } from "../../session/ask/conversations";
 import type { Question } from "../../session/ask/question";
 
 const mapStore = <Value>(): MapStore<Value> =>
@@ -15,7 +15,8 @@ const mapStore = <Value>(): MapStore<Value> =>
 export class PageConversations implements Conversations {
   /** By the id of the note that was asked. */
   readonly questions = mapStore<Question>();
-  readonly commentaries = mapStore<CommentaryConversation>();
+  readonly commentaries = mapStore<CommentaryWork>();
+  readonly simulations = mapStore<SimulationWork>();
   readonly receivers: Receivers = new Map();
 
   /** Returns whether the rest of the reply is wanted. */
@@ -25,7 +26,7 @@ export class PageConversations implements Conversations {
   }
 
   reportModelChange(): void {
-    const answers = [...this.questions.state.values()].map(({ conversation }) => conversation);
-    for (const each of [...answers, ...this.commentaries.state.values()]) each.dispatch({ kind: "modelsChanged" });
+    for (const { state } of [this.questions, this.commentaries, this.simulations])
+      for (const { conversation } of state.values()) conversation.dispatch({ kind: "modelsChanged" });
   }
 }

@@ -1,4 +1,4 @@
-// "Explain this paper": reads what the commentary's file has so far, and adds to it.
+// "Explain this paper": reads what the commentary's file has so far, adds to it, and may then ask for a simulation.
 import { formatCount } from "../../../base/text";
 import {
   type CommentaryChange,
@@ -7,39 +7,41 @@ import {
   noProgress,
 } from "../../../reading/ask/commentary-task";
 import type { Prepared } from "../../../reading/ask/task";
-import { locatePassage, locateRemarks } from "../../../reading/remarks/locate-remarks";
-import { noRemarks } from "../../../reading/remarks/remark";
+import { locatePassage } from "../../../reading/remarks/locate-remarks";
+import { createStore } from "../../platform/store";
 import { announce, announceUnseen } from "../../ui/status";
-import type { PaperProps } from "../step-props";
-import { type AnswerSource, loadSource } from "./answer-source";
+import type { AnswerSource } from "./answer-source";
 import { Conversation } from "./conversation";
-import type { CommentaryConversation } from "./conversations";
+import type { CommentaryWork, SimulationChoice } from "./conversations";
 import { drawCrops } from "./crops";
+import { type ExplainProps, loadPaperToExplain } from "./paper-to-explain";
+import { writeSimulation } from "./simulation";
 
-/** Starts or continues a paper's commentary, unless one is already being written. */
-export function writeCommentary({ path, reading, host }: Pick<PaperProps, "path" | "reading" | "host">): void {
+/**
+ * Starts or continues a paper's commentary, unless one is already being written. `simulates` is the initial state of the
+ * checkbox that asks for a simulation.
+ */
+export function writeCommentary(props: ExplainProps, simulates: boolean): void {
+  const { reading, host } = props;
   const { editor } = host;
   const { commentaries } = host.conversations;
   if (!editor || commentaries.state.has(reading.id)) return;
   let source: AnswerSource | undefined;
+  const simulation = createStore<SimulationChoice, Partial<SimulationChoice>>(
+    { isWanted: simulates, wasOnCard: false },
+    (before, change) => ({ ...before, ...change }),
+  );
   const prepare = async (progress: CommentaryProgress): Promise<Prepared<CommentaryProgress, CommentaryChange>> => {
-    const asked = { body: "", target: { session: path.session }, reading: reading.id };
-    if ((await editor("isPrivateQuestion", asked)).isPrivate) return { kind: "private" };
-    source = await loadSource(undefined, reading.id, path, host);
-    const { title, consentKey, pdf, menu, drafted = noRemarks } = source;
-    if (!pdf) throw new Error("This PDF has no text to send.");
-    const [{ commentary }, { language }] = await Promise.all([
-      editor("commentary", { reading: reading.id }),
-      editor("editorLanguage", {}),
-    ]);
+    const paper = await loadPaperToExplain(props);
+    if (!paper) return { kind: "private" };
+    ({ source } = paper);
+    const { commentary, remarks, passages } = paper;
     const deleted = (commentary?.deleted ?? []).flatMap((passage) => {
       const fragments = passage.split(" … ").map((words) => ({ words }));
-      return locatePassage(fragments, pdf.passages)?.span ?? [];
+      return locatePassage(fragments, passages)?.span ?? [];
     });
-    const remarked = locateRemarks(drafted, pdf.passages).map(({ span }) => span);
-    const figures = menu.filter(({ kind }) => kind === "figure");
-    const file = { hasBrief: drafted.brief !== undefined, remarked, deleted };
-    return commentaryTask({ ...pdf, ...file, title, consentKey, language, figures, steps: reading.steps }, progress);
+    const hasBrief = commentary?.remarks.brief !== undefined;
+    return commentaryTask({ ...paper, hasBrief, remarked: remarks.map(({ span }) => span), deleted }, progress);
   };
   const save = async (changes: readonly CommentaryChange[]): Promise<void> => {
     const isFinished = changes.some((change) => change.isFinished);
@@ -50,21 +52,26 @@ export function writeCommentary({ path, reading, host }: Pick<PaperProps, "path"
       remarks: changes.flatMap(({ remarks }) => remarks),
       isFinished,
     });
-    if (isFinished) announceEnd(conversation.state.progress);
+    if (!isFinished) return;
+    const { progress, route } = conversation.state;
+    announceEnd(progress);
+    if (simulation.state.isWanted) writeSimulation(props, { route });
   };
-  const conversation: CommentaryConversation = new Conversation(host, {
+  const conversation: CommentaryWork["conversation"] = new Conversation(host, {
     start: noProgress,
     prepare,
     save,
     draw: (crops) => drawCrops(crops, source),
   });
+  const work = { conversation, simulation };
   conversation.subscribe(() => {
     const { phase, unsaved } = conversation.state;
-    if (phase.kind === "idle" && unsaved.length === 0 && commentaries.state.get(reading.id) === conversation)
+    if (phase.kind === "consent" || phase.kind === "copy") simulation.dispatch({ wasOnCard: true });
+    if (phase.kind === "idle" && unsaved.length === 0 && commentaries.state.get(reading.id) === work)
       commentaries.dispatch([reading.id]);
   });
   conversation.dispatch({ kind: "ask" });
-  commentaries.dispatch([reading.id, conversation]);
+  commentaries.dispatch([reading.id, work]);
 }
 
 /** The pane's foot has the count, but does not say what was dropped. */

@@ -4,3 +4,5 @@ export { AnswerPane, type AnswerProps } from "./answer-pane";
 export { writeCommentary } from "./commentary";
 export { CommentaryView } from "./commentary-view";
 export { openQuestion } from "./question";
+export { writeSimulation } from "./simulation";
+export { SimulationView } from "./simulation-view";

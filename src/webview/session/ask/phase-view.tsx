@@ -1,5 +1,5 @@
 // What stands between a request and its reply: consent, copying and pasting, or the reason that there is none.
-import type { JSX } from "preact";
+import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type ConversationState, type LanguageModel, limitsOf, type Route } from "../../../reading/ask/conversation";
 import type { Failure } from "../../../reading/ask/failures";
@@ -13,6 +13,8 @@ import type { Conversation } from "./conversation";
 
 interface Props<Progress, Change> {
   readonly conversation: Conversation<Progress, Change>;
+  /** A choice that goes with the request, above the buttons that send or copy it. */
+  readonly option?: ComponentChildren;
 }
 
 type PhaseProps<Progress, Change, Kind> = Props<Progress, Change> & {
@@ -26,7 +28,7 @@ interface ViewProps<Progress, Change> extends Props<Progress, Change> {
   readonly privacyNotice: string;
 }
 
-export function PhaseView<P, C>({ conversation, kept, privacyNotice }: ViewProps<P, C>): JSX.Element | null {
+export function PhaseView<P, C>({ conversation, kept, privacyNotice, option }: ViewProps<P, C>): JSX.Element | null {
   const { phase, attempt } = useStore(conversation);
   switch (phase.kind) {
     case "idle":
@@ -38,9 +40,9 @@ export function PhaseView<P, C>({ conversation, kept, privacyNotice }: ViewProps
     case "private":
       return <p class="answer-note">{privacyNotice}</p>;
     case "consent":
-      return <Consent {...{ conversation, phase }} />;
+      return <Consent {...{ conversation, phase, option }} />;
     case "copy":
-      return <CopyAndPaste key={attempt} {...{ conversation, phase }} />;
+      return <CopyAndPaste key={attempt} {...{ conversation, phase, option }} />;
     case "failed":
       return <Failed {...{ conversation, phase, kept }} />;
   }
@@ -108,7 +110,7 @@ const choiceAmong = (models: readonly LanguageModel[], ...preferred: readonly (s
   preferred.map((wanted) => models.find(({ id }) => id === wanted)).find(Boolean) ?? models[0];
 
 /** No button takes the focus, so that a second Enter cannot give consent by accident. */
-function Consent<P, C>({ conversation, phase }: PhaseProps<P, C, "consent">): JSX.Element | null {
+function Consent<P, C>({ conversation, phase, option }: PhaseProps<P, C, "consent">): JSX.Element | null {
   const { task, list } = phase;
   const { models, allowed, last } = list;
   const [picked, pick] = useState<string>();
@@ -155,6 +157,7 @@ function Consent<P, C>({ conversation, phase }: PhaseProps<P, C, "consent">): JS
           !model.takesPictures && hasPaper && `${model.name} takes no pictures, so it will not see the figures.`
         )}
       </p>
+      {option}
       <p class="answer-buttons">
         <Button variant="primary" onClick={() => conversation.dispatch({ kind: "allow", model: model.id })}>
           {lacksPicture && model.id === allowed ? retryLabels.text : "Allow for this paper"}
@@ -165,9 +168,9 @@ function Consent<P, C>({ conversation, phase }: PhaseProps<P, C, "consent">): JS
   );
 }
 
-function CopyAndPaste<P, C>({ conversation, phase }: PhaseProps<P, C, "copy">): JSX.Element {
+function CopyAndPaste<P, C>({ conversation, phase, option }: PhaseProps<P, C, "copy">): JSX.Element {
   const { task, exchange, text, isFollowUp, obstacle, problem } = phase;
-  const { neededCrops } = task.contents;
+  const { neededCrops, chatHeading } = task.contents;
   const [isCopied, setCopied] = useState(false);
   const field = useRef<HTMLTextAreaElement>(null);
   useLayoutEffect(() => void (isCopied && field.current?.scrollIntoView({ block: "nearest" })), [isCopied]);
@@ -193,9 +196,10 @@ function CopyAndPaste<P, C>({ conversation, phase }: PhaseProps<P, C, "copy">): 
         </p>
       )}
       <h3>
-        {isFollowUp
-          ? (task.contents.followUp ?? "That reply could not be used")
-          : `${isSignedOut ? "Or ask" : "Ask"} in any chat, and bring the reply back`}
+        {chatHeading ??
+          (isFollowUp
+            ? "That reply could not be used"
+            : `${isSignedOut ? "Or ask" : "Ask"} in any chat, and bring the reply back`)}
       </h3>
       {isFollowUp ? (
         <p>Send this short request in the same chat, and paste the new reply.</p>
@@ -207,6 +211,7 @@ function CopyAndPaste<P, C>({ conversation, phase }: PhaseProps<P, C, "copy">): 
             ` The chat will not see ${cropNames(neededCrops)} unless you also paste the picture.`}
         </p>
       )}
+      {option}
       <p class="answer-buttons">
         <Button variant={isCopied || isSignedOut ? "secondary" : "primary"} onClick={copy}>
           Copy the request

@@ -1,15 +1,16 @@
 // The box at the foot of the pane. It asks about the text that is selected in the paper or, without any, follows up the
 // answer above it or asks about the paper. Its text is a draft until it is asked.
 import type { JSX } from "preact";
-import { useEffect, useRef, useState } from "preact/hooks";
+import { useRef } from "preact/hooks";
 import { collapseWhitespace } from "../../../base/text";
 import { blankQuestion } from "../../../reading/model/asked-question";
 import { blankQuestionAt } from "../../notes/note-drafts";
-import { type NoteLocation, onPage, type Passage } from "../../notes/note-location";
+import { type NoteLocation, onPage } from "../../notes/note-location";
 import type { PaperController } from "../../pdf/paper-controller";
 import { useStore } from "../../platform/store";
 import { Button, IconButton } from "../../ui/button";
 import { followUpKey, type PathHost } from "../step-props";
+import { useSelectedPassage } from "./use-selected-passage";
 
 interface Props {
   readonly host: PathHost;
@@ -45,23 +46,14 @@ export function QuestionBox({ host, paper, note, followUp, stop }: Props): JSX.E
   const setTyped = (text: string): void => void (text === "" ? drafts.discard(draft) : drafts.put({ ...draft, text }));
   const root = useRef<HTMLDivElement>(null);
   const field = useRef<HTMLInputElement>(null);
-  const [passage, setPassage] = useState<Passage>();
-  useEffect(() => {
-    // The field takes the selection along with the focus, so the passage is remembered while the focus is here.
-    const follow = (): void => {
-      if (!root.current?.contains(document.activeElement)) setPassage(paper?.notes.selectedText());
-    };
-    follow();
-    document.addEventListener("selectionchange", follow);
-    return () => document.removeEventListener("selectionchange", follow);
-  }, [paper]);
+  const [passage, forgetPassage] = useSelectedPassage(paper, () => root.current);
   const submit = (): void => {
     const text = collapseWhitespace(typed);
     if (text === "" && !passage) return;
     if (followUp && !passage) followUp(text);
     else if (paper) askInPaper(host, paper, passage ?? onPage(paper.viewer.view.page), text);
     setTyped("");
-    setPassage(undefined);
+    forgetPassage();
   };
   const thenFocus = (act: () => void) => (): void => {
     field.current?.focus();
@@ -73,7 +65,7 @@ export function QuestionBox({ host, paper, note, followUp, stop }: Props): JSX.E
       {passage && (
         <span class="question-passage">
           <q>{passage.quote.exact}</q>
-          <IconButton name="Leave out the selection" icon="close" press={thenFocus(() => setPassage(undefined))} />
+          <IconButton name="Leave out the selection" icon="close" press={thenFocus(forgetPassage)} />
         </span>
       )}
       <input

@@ -45,7 +45,8 @@ export function useDraftItems(
   const content = own.commentary && viewer.state.content;
   const consentKey = useMemo(() => content && consentKeyOf(content), [content]);
   const consentItems = useConsentItems(host, consentKey);
-  const isBeingWritten = useStore(host.conversations.commentaries).has(reading.id);
+  const { commentaries, simulations } = host.conversations;
+  const isBeingWritten = [useStore(commentaries), useStore(simulations)].some((work) => work.has(reading.id));
   if (!editor) return [];
   const paper = { reading: reading.id };
   const item = (title: string, act: () => Promise<unknown>): MenuItem => ({

@@ -2,6 +2,7 @@
 import type { JSX, Ref } from "preact";
 import { shadingIf } from "../../../reading/markdown/shading-plugin";
 import { openingWords, type Remark, type Remarks } from "../../../reading/remarks/remark";
+import { SimulationLabel } from "../draft-label";
 import { RemarkWords, SymbolKey } from "./remark-view";
 import { pacingOf } from "./use-remarks";
 
@@ -32,5 +33,6 @@ export const ListedRemark = ({ remark, remarks, isCurrent, target, choose }: Pro
     </p>
     <RemarkWords {...{ remark, choose }} pacing={pacingOf(remark)} />
     <SymbolKey {...{ remark, remarks }} />
+    {remark.simulation && <SimulationLabel {...remark} simulation={remark.simulation} />}
   </li>
 );

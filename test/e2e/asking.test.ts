@@ -3,19 +3,21 @@ import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
+import { soundReview, tandemPdf, tandemReply } from "../drafted-simulation";
 import { runById, setTheme, webviewFrame } from "../editor/drive";
 import { writeFiles } from "../editor/session";
 import { QUIET, READER_OPENS_PDFS } from "../editor/settings";
 import { step } from "../editor/step";
 import { START_MS } from "../editor/timeouts";
 import { line, printed } from "../pages/paper-parts";
+import { tandemCommentary } from "../papers/tandem-commentary";
 import { useSession } from "./fixture";
 import { eventually, openSidebar, row } from "./panels";
 
 const session = useSession({
   settings: { ...QUIET, ...READER_OPENS_PDFS, "chat.disableAIFeatures": false },
   viewport: { width: 1138, height: 640 },
-  files: { "island.pdf": printed },
+  files: { "island.pdf": printed, "tandem.pdf": tandemPdf() },
 });
 
 const readIfPresent = (path: string): string => (existsSync(path) ? readFileSync(path, "utf8") : "");
@@ -176,5 +178,47 @@ test("the same model explains the paper, a reload in mid-reply loses nothing, an
     await shot("explain-shared");
     const [name = ""] = readdirSync(join(workspace, "sessions"));
     expect(readIfPresent(join(workspace, "sessions", name, "guide.md"))).toContain("drafted: assistant");
+  });
+});
+
+test("the model also simulates a paper, whose switches work beside it and survive a reload", async () => {
+  const { page, home, shot, reload } = session();
+  const replies = { "Another model wrote": soundReview, "No protocol:": tandemReply };
+  writeFiles(join(home, "../model"), { "script.json": JSON.stringify({ reply: tandemCommentary, replies }) });
+  const openPaper = () => webviewFrame(page, ".read-paper[aria-busy=false]", { timeout: START_MS });
+  await runById(page, "workbench.action.closeAllEditors");
+  await setTheme(page, "Dark Modern");
+  await runById(page, "workbench.files.action.focusFilesExplorer");
+  await row(page, "tandem.pdf").dblclick();
+  await page.setViewportSize({ width: 1366, height: 768 });
+  let paper = await openPaper();
+  const press = (name: string) => paper.getByRole("button", { name, exact: true }).click();
+
+  await step("one consent covers the commentary, the draft, its check and its review", async () => {
+    await press("Explain this paper");
+    await paper.getByLabel("Simulate its protocol too").waitFor();
+    await shot("simulate-offer");
+    await press("Allow for this paper");
+    await paper.getByText("Oracle is writing a simulation").waitFor();
+    await shot("simulate-writing");
+    await paper.getByRole("heading", { name: /^Tandem now runs beside/ }).waitFor({ timeout: START_MS });
+    await shot("simulate-arrival");
+    expect(readdirSync(join(home, "commentaries")).filter((name) => name.endsWith(".lab.ts"))).toHaveLength(1);
+    await press("Show me");
+    await paper.locator(".remark-picture").getByText("Ann", { exact: true }).first().waitFor();
+    await shot("simulate-remark");
+  });
+
+  await step("after a reload, crossing out the paper's sentence sells the seat twice", async () => {
+    await setTheme(page, "Light Modern");
+    await reload("tandem.pdf");
+    paper = await openPaper();
+    await paper.locator(".remark-bar > button").nth(1).click();
+    await paper.getByText("Checked for two buyers").waitFor();
+    await paper.locator(".remark-picture").getByText("Ann", { exact: true }).first().waitFor();
+    await shot("simulate-remark-light");
+    await paper.locator(".rule-switch").first().click();
+    await paper.getByText("S1 confirmed Ann’s sale").first().waitFor();
+    await shot("simulate-switch");
   });
 });

@@ -129,3 +129,10 @@ export function selectionStyle() {
   const { color, backgroundColor } = getComputedStyle(document.querySelector(".textLayer span[style]")!, "::selection");
   return { isTextHidden: color === "rgba(0, 0, 0, 0)", isTinted: /0\.\d+\)$/.test(backgroundColor) };
 }
+
+export const pasteReply = (page: Page, text: string) =>
+  page.getByLabel("Paste the reply").evaluate((field, pasted) => {
+    const clipboardData = new DataTransfer();
+    clipboardData.setData("text/plain", pasted);
+    field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
+  }, text);

@@ -1,6 +1,7 @@
 // Language models for tests, which behave as Copilot's source does. They exist only while the home directory has the
 // file model/script.json, as Copilot's do while the user is signed in. It gives Oracle's `maxInputTokens`, its `reply`,
-// and how that reply ends. Each request is appended to model/requests.txt, and its picture goes to model/picture.png.
+// and how that reply ends. `replies` has other replies, by words of their requests. Each request is appended to
+// model/requests.txt, and its picture goes to model/picture.png.
 const { appendFileSync, existsSync, readFileSync, unwatchFile, watchFile, writeFileSync } = require("node:fs");
 const { homedir } = require("node:os");
 const { join } = require("node:path");
@@ -30,13 +31,14 @@ function listModels(names) {
 }
 
 async function respond(model, messages, _options, progress, token) {
-  const { reply, ending } = readScript();
+  const { reply: usual, replies = {}, ending } = readScript();
   const parts = messages.flatMap(({ content }) => content);
   const text = parts.flatMap(({ value }) => value ?? []).join("\n");
   const pictures = parts.filter(({ mimeType }) => mimeType?.startsWith("image/"));
   if (text.length / 4 > model.maxInputTokens) throw new Error("Message exceeds token limit.");
   if (pictures.length > 1) throw new Error("Too many images in request.");
   record(text);
+  const reply = Object.entries(replies).find(([words]) => text.includes(words))?.[1] ?? usual;
   for (const { data } of pictures) writeFileSync(join(homedir(), "model/picture.png"), data);
   for (const piece of reply.match(/[^]{1,20}/g) ?? []) {
     progress.report(new vscode.LanguageModelTextPart(piece));

@@ -11,7 +11,7 @@ import { choosing } from "../../stand-in/prompts";
 import { world } from "../../stand-in/vscode";
 import { home } from "../../stand-in/window";
 import { findings } from "../findings";
-import { besideText, printed, textIsRead } from "../paper-parts";
+import { besideText, pasteReply, printed, textIsRead } from "../paper-parts";
 import { openPaper, openPdf } from "../session-page";
 import { folder, openWorkspace } from "./workspace";
 
@@ -20,6 +20,11 @@ const [first, second, third] = ferryRemarks;
 const press = (page: Page, name: string) => besideText(page).getByRole("button", { name, exact: true }).click();
 const bars = (page: Page) => page.locator(".remark-bar > button");
 const scrollTop = (page: Page) => page.locator(".sheets").evaluate((sheets) => sheets.scrollTop);
+
+async function explainOnly(page: Page): Promise<void> {
+  await press(page, "Explain this paper");
+  await besideText(page).getByLabel("Simulate its protocol too").uncheck();
+}
 
 async function menuItems(page: Page): Promise<string> {
   await press(page, "Pane options");
@@ -32,13 +37,6 @@ async function choose(page: Page, name: string): Promise<void> {
   await press(page, "Pane options");
   await page.getByRole("menuitem", { name }).click();
 }
-
-const paste = (page: Page, text: string) =>
-  page.getByLabel("Paste the reply").evaluate((field, pasted) => {
-    const clipboardData = new DataTransfer();
-    clipboardData.setData("text/plain", pasted);
-    field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
-  }, text);
 
 test("a PDF is explained, survives a reload, is corrected and shared, and becomes a meeting", async () => {
   const { editor, window, read, write } = await openWorkspace(
@@ -60,7 +58,7 @@ test("a PDF is explained, survives a reload, is corrected and shared, and become
     await pane().getByRole("button", { name: "Explain this paper" }).waitFor();
     const loaded = await page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name));
     expect(loaded.join()).not.toContain("ask.");
-    await press(page, "Explain this paper");
+    await explainOnly(page);
     await pane().getByRole("heading", { name: "Ask Oracle about this paper?" }).waitFor();
     expect([model.requests, await findings(page, "consent", { within: ".beside" })]).toEqual([[], []]);
     await press(page, "Allow for this paper");
@@ -145,11 +143,11 @@ test("a PDF is explained, survives a reload, is corrected and shared, and become
 test("without a folder or a model, the reply is pasted, and the pane keeps what the text cites", async () => {
   const { page } = await openPdf(ferryPdf(), { viewport });
   const pane = besideText(page);
-  await press(page, "Explain this paper");
+  await explainOnly(page);
   await pane.getByRole("button", { name: "Copy the request" }).waitFor();
-  await paste(page, "It is a paper on ferries.");
+  await pasteReply(page, "It is a paper on ferries.");
   await pane.getByRole("heading", { name: "That reply could not be used" }).waitFor();
-  await paste(page, ferryReply.replace("Picture: Figure-1", ""));
+  await pasteReply(page, ferryReply.replace("Picture: Figure-1", ""));
   await pane.getByText("3 remarks by a chat assistant", { exact: true }).waitFor();
   await bars(page).nth(2).click();
   await pane.getByText("The latency during a crossing.").waitFor();
@@ -163,9 +161,9 @@ test("without a folder or a model, the reply is pasted, and the pane keeps what 
 test("a pasted commentary is read by keyboard, shared and discussed, and its paper reopens in place", async () => {
   const { editor, window } = await openWorkspace({ "preprint.pdf": ferryPdf() }, { guides: "none", viewport });
   const { page } = await window.openFile(`${folder}/preprint.pdf`);
-  await press(page, "Explain this paper");
+  await explainOnly(page);
   await press(page, "Copy the request");
-  await paste(page, ferryReply.replace("Picture: Figure-1", "").replace("Picture: none", "Picture: Figure-1"));
+  await pasteReply(page, ferryReply.replace("Picture: Figure-1", "").replace("Picture: none", "Picture: Figure-1"));
   await besideText(page).getByText("3 remarks by a chat assistant", { exact: true }).waitFor();
 
   await step("Page Down turns the page at once", async () => {
@@ -240,8 +238,8 @@ test("a pasted commentary is read by keyboard, shared and discussed, and its pap
 test("every remark on the screen is answered, with only a link to the idea that its passage introduces", async () => {
   const { page } = await openPdf(relayPdf(), { viewport, guides: "all" });
   const pane = besideText(page);
-  await press(page, "Explain this paper");
-  await paste(
+  await explainOnly(page);
+  await pasteReply(
     page,
     `${ferryBrief}
 Remark: Why by column?\nPassage: The owner stores each range in a column store\nIt compresses well.
@@ -270,7 +268,7 @@ test("Continue does not bring back a remark that has been deleted", async () => 
   ];
   const pane = besideText(page);
   await textIsRead(page);
-  await press(page, "Explain this paper");
+  await explainOnly(page);
   await press(page, "Allow for this paper");
   await pane.getByText(/1 remark so far/).waitFor();
   await press(page, "Stop");
@@ -302,7 +300,7 @@ test("a paper that does not fit goes part by part, and a failure or Stop keeps w
   world.languageModels = [model];
   const pane = besideText(page);
   await textIsRead(page);
-  await press(page, "Explain this paper");
+  await explainOnly(page);
   await press(page, "Allow for this paper");
   await pane.getByRole("alert").getByText("Oracle did not finish: Overloaded.").waitFor();
   await eventually(() => bars(page).count()).toBe(2);

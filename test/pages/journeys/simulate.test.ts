@@ -1,0 +1,151 @@
+// "Simulate this paper": from a PDF that nobody has annotated to its protocol failing on the group's website.
+import { execFileSync } from "node:child_process";
+import { rmSync } from "node:fs";
+import { join } from "node:path";
+import type { Page } from "playwright-core";
+import { expect, onTestFinished, test } from "vitest";
+import { startPreviewServer } from "../../../src/site/preview-server";
+import { soundReview, tandemPdf, tandemReply } from "../../drafted-simulation";
+import { eventually } from "../../e2e/panels";
+import { sharedBrowser } from "../../editor/browser";
+import { projectRoot } from "../../editor/paths";
+import { takePicture } from "../../editor/picture";
+import { step } from "../../editor/step";
+import { tandemCommentary } from "../../papers/tandem-commentary";
+import { siteProject } from "../../site-project";
+import { scriptedModel } from "../../stand-in/language-models";
+import { choosing } from "../../stand-in/prompts";
+import { workspace, world } from "../../stand-in/vscode";
+import { home } from "../../stand-in/window";
+import { findings } from "../findings";
+import { besideText, pasteReply } from "../paper-parts";
+import { openPdf } from "../session-page";
+import { folder, openWorkspace } from "./workspace";
+
+const viewport = { width: 1010, height: 700 };
+const press = (page: Page, name: string) => besideText(page).getByRole("button", { name, exact: true }).click();
+const bars = (page: Page) => page.locator(".remark-bar > button");
+const picture = (page: Page) => page.locator(".remark-picture").getByText("Ann", { exact: true }).first();
+const loadedBy = (page: Page): Promise<string> =>
+  page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).join());
+
+test("a paper is explained and simulated in an untrusted folder, and is shared and published", async () => {
+  const { editor, window } = await openWorkspace({ "tandem.pdf": tandemPdf() }, { guides: "none", viewport });
+  workspace.isTrusted = false;
+  onTestFinished(() => void (workspace.isTrusted = true));
+  const { promise: rest, resolve: sendRest } = Promise.withResolvers<string>();
+  const broken = tandemReply.replace("const clients =", "const clients = =");
+  const model = scriptedModel([tandemCommentary, [broken.slice(0, 900), rest], tandemReply, soundReview]);
+  world.languageModels = [model];
+  let { page } = await window.openFile(`${folder}/tandem.pdf`);
+  const pane = () => besideText(page);
+  const saved = () => editor.disk.textsUnder(`${home}/commentaries`);
+
+  await step("the reader reads the commentary while the simulation is written", async () => {
+    await press(page, "Explain this paper");
+    expect(await pane().getByLabel(/Simulate its protocol too.*two to five more requests/).isChecked()).toBe(true);
+    await takePicture(page, "simulate-a-offer");
+    await press(page, "Allow for this paper");
+    await pane().getByText("Oracle is writing a simulation").waitFor();
+    await bars(page).first().click();
+    await pane().getByText("So that no confirmed sale is lost").waitFor();
+    await takePicture(page, "simulate-b-wait");
+    expect([Object.keys(saved()).length, await loadedBy(page)]).toEqual([1, expect.not.stringContaining("sandbox")]);
+    sendRest(broken.slice(900));
+  });
+
+  await step("after a repair and a review, a card says what was checked", async () => {
+    const card = pane().getByRole("region", { name: "The simulation is ready" });
+    await card.getByRole("heading", { name: "Tandem now runs beside §2 and §3" }).waitFor();
+    expect(await card.innerText()).toMatch(/“The seat is sold at most once” holds in all [\d,]+ states[^]*Not checked/);
+    expect(model.requests[2]).toContain("does not compile");
+    await takePicture(page, "simulate-c-arrival");
+    expect(await findings(page, "arrival", { within: ".beside" })).toEqual([]);
+    await press(page, "Show me");
+    await pane().getByText("The primary decides who gets the seat").waitFor();
+    await picture(page).waitFor();
+    await takePicture(page, "simulate-d-first");
+  });
+
+  await step("after a reload, the old remark has its words, its evidence and a run", async () => {
+    await window.reload();
+    ({ page } = window);
+    await bars(page).nth(1).click();
+    await pane().getByRole("link", { name: /So that no confirmed sale is lost/ }).waitFor();
+    await pane().getByText("Left out: clients’ retries").first().waitFor();
+    await picture(page).waitFor();
+    expect(await bars(page).count()).toBe(4);
+    await takePicture(page, "simulate-e-joined");
+    expect(await findings(page, "joined remark", { within: ".beside" })).toEqual([]);
+    await pane().getByText("Checked for two buyers, one seat and one failover").click();
+    await pane().getByText("Only a language model has compared the two").waitFor();
+    await takePicture(page, "simulate-f-details");
+  });
+
+  await step("the paper's sentence is a switch", async () => {
+    await page.locator(".rule-switch").first().click();
+    await pane().getByText("S1 confirmed Ann’s sale").first().waitFor();
+    await takePicture(page, "simulate-g-switch");
+    await page.keyboard.press("Escape");
+  });
+
+  await step("a passage that was left out can be simulated, and Stop changes nothing", async () => {
+    const before = saved();
+    const second = scriptedModel([["Story: One", new Promise(() => {})]]);
+    world.languageModels = [second];
+    await bars(page).last().click();
+    await press(page, "Simulate this");
+    await eventually(() => second.requests.join()).toMatch(/<passage>\s*Failover takes under a second/);
+    await press(page, "Stop");
+    await pane().getByText("4 remarks by Oracle").waitFor();
+    await eventually(() => second.tokens[0]?.isCancellationRequested).toBe(true);
+    expect(saved()).toEqual(before);
+  });
+
+  await step("once shared, ▷ opens the paper at its first run, with the simulation's lesson", async () => {
+    world.answer = choosing(["Share"]);
+    await press(page, "Share with the group");
+    await eventually(() => Object.keys(editor.disk.textsUnder(`${folder}/sessions`))).toContain("tandem/guide.md");
+    await editor.settled();
+    for (const tab of window.tabs) tab.panel.dispose();
+    await window.services.run("idsrg.runSessionSimulation", { session: "tandem/tandem" });
+    const opened = (await window.frameWith(".read-paper[aria-busy=false]")).page();
+    await opened.locator(".remark-bar.has-pane").first().waitFor();
+    await opened.getByRole("region", { name: "Simulation" }).getByText("Make it work").first().waitFor();
+    await takePicture(opened, "simulate-h-lesson");
+  });
+
+  await step("it plays on the group's website, without the PDF", async () => {
+    const project = siteProject();
+    onTestFinished(() => rmSync(project.root, { recursive: true }));
+    for (const [path, text] of Object.entries(editor.disk.textsUnder(`${folder}/sessions`)))
+      project.write(`sessions/${path}`, text);
+    const command = [join(projectRoot, "dist/cli.js"), "site", "sessions/tandem", "--out", "site"];
+    execFileSync(process.execPath, command, { cwd: project.root, stdio: "pipe" });
+    const preview = await startPreviewServer(project.out);
+    const site = await (await sharedBrowser()).newPage({ viewport, reducedMotion: "reduce" });
+    onTestFinished(() => site.close().finally(() => preview.dispose()));
+    await site.goto(`${preview.url}tandem/tandem/#paper-paper`);
+    await site.getByRole("button", { name: "Why wait for the backup?" }).click();
+    await picture(site).waitFor();
+    await takePicture(site, "simulate-i-site");
+  });
+});
+
+test("without a folder or a model, each reply is pasted, and a paper without a protocol gets one line", async () => {
+  const { page, window } = await openPdf(tandemPdf(), { viewport });
+  const pane = besideText(page);
+  const answer = async (heading: RegExp, reply: string): Promise<void> => {
+    await pane.getByRole("heading", { name: heading }).waitFor();
+    await pasteReply(page, reply);
+  };
+  await press(page, "Explain this paper");
+  await answer(/Ask in any chat/, tandemCommentary);
+  await answer(/Ask any chat for a simulation/, "No protocol: it only sells seats.");
+  await pane.getByText("A chat assistant found no protocol to simulate: “it only sells seats.”").waitFor();
+  await takePicture(page, "simulate-j-none");
+  await window.reload();
+  const reloaded = besideText(window.page);
+  await reloaded.getByText("found no protocol to simulate").waitFor();
+  expect(await reloaded.getByRole("button", { name: /^Simulate/ }).count()).toBe(0);
+});

@@ -77,6 +77,10 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     expect(await bars(page).count()).toBe(4);
     await takePicture(page, "simulate-e-joined");
     expect(await findings(page, "joined remark", { within: ".beside" })).toEqual([]);
+    await press(page, "Figure 1");
+    await pane().getByRole("figure", { name: "Figure 1" }).waitFor();
+    await press(page, "Walk me through it");
+    await picture(page).waitFor();
     await pane().getByText("Checked for two buyers, one seat and one failover").click();
     await pane().getByText("Only a language model has compared the two").waitFor();
     await takePicture(page, "simulate-f-details");
@@ -125,7 +129,7 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     const preview = await startPreviewServer(project.out);
     const site = await (await sharedBrowser()).newPage({ viewport, reducedMotion: "reduce" });
     onTestFinished(() => site.close().finally(() => preview.dispose()));
-    await site.goto(`${preview.url}tandem/tandem/#paper-paper`);
+    await site.goto(`${preview.url}#/read/paper`);
     await site.getByRole("button", { name: "Why wait for the backup?" }).click();
     await picture(site).waitFor();
     await takePicture(site, "simulate-i-site");

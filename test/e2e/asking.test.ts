@@ -218,7 +218,7 @@ test("the model also simulates a paper, whose switches work beside it and surviv
     await paper.locator(".remark-picture").getByText("Ann", { exact: true }).first().waitFor();
     await shot("simulate-remark-light");
     await paper.locator(".rule-switch").first().click();
-    await paper.getByText("S1 confirmed Ann’s sale").first().waitFor();
+    await paper.getByText("and crashed before S2 had a copy").first().waitFor();
     await shot("simulate-switch");
   });
 });

@@ -24,7 +24,7 @@ export const arrivalOf = (simulation: DraftedSimulation): Arrival => ({
   title: simulation.title,
   facts: [
     ["Checked", checkedText(simulation)],
-    ...(simulation.omissions ? [["Left out", withFullStop(simulation.omissions)] as const] : []),
+    ...(simulation.omissions ? [["Not simulated", withFullStop(simulation.omissions)] as const] : []),
     ["Not checked", "that it is the paper’s protocol. Only a language model has compared the two."],
   ],
   questions: simulation.questions.map(({ rule, question }) => ({ rule, question })),
@@ -36,7 +36,7 @@ export function reportMarkdown(simulation: DraftedSimulation, model: string): st
   return [
     inertLine(`Checked for ${withoutFullStop(scope)}, but not proved to match the paper.`),
     ...arrivalOf(simulation).facts.map(([label, text]) => `**${label}:** ${inertLine(text)}`),
-    ...departures.map(({ text }) => inertLine(text)),
+    ...departures.map(({ text }) => inertLine(text).replace(/^[\w ]+:/, "**$&**")),
     ...questions.map(({ question }) => `**An open question:** ${inertLine(question)}`),
     inertLine(`${upperFirst(model)} wrote the simulation. Later edits to its code are not checked.`),
   ].join("\n\n");

@@ -4,7 +4,7 @@
 //
 // Neither text is rewritten, so each can be corrected or withheld, and the run stands alone if the other has gone.
 import { escapeHtml } from "../markdown/escape";
-import type { Remark, WalkthroughStep } from "./remark";
+import type { Remark, SimulationReport, WalkthroughStep } from "./remark";
 
 const joinsOption = /^\s*joins:\s*([^\s;]+)\s*(?:;|$)/;
 
@@ -25,6 +25,15 @@ export const takesRun = ({ scene }: Remark): boolean => scene.cue.kind !== "run"
 
 /** A paragraph on how a run departs from the paper starts with a label, such as "Differs from the paper". */
 const isDeparture = (paragraph: string): boolean => paragraph.startsWith("<strong>");
+
+/** Labels a remark that shows a drafted simulation, and sets its departures from the paper apart from its answer. */
+export const withReport = (remark: Remark, simulation: SimulationReport): Remark => ({
+  ...remark,
+  simulation,
+  paragraphs: remark.paragraphs.map((html, at) =>
+    at > 0 && isDeparture(html) ? `<small class="departure">${html}</small>` : html,
+  ),
+});
 
 const headed = ({ scene }: Remark, html: string): string => `<strong>${escapeHtml(scene.headline)}</strong> ${html}`;
 

@@ -29,7 +29,7 @@ import { parseSectionName } from "../session/parse-plan";
 import { type Problem, Problems } from "../model/problem";
 import type { LabRegistry, Reading } from "../model/session";
 import { evidenceLinksAsSpans } from "./evidence-links";
-import { splitJoins, takesRun, withRun } from "./joined-remarks";
+import { splitJoins, takesRun, withReport, withRun } from "./joined-remarks";
 import {
   briefHeading,
   evidenceScheme,
@@ -138,7 +138,7 @@ export function parseRemarks(source: string, reading: PlannedReading, context: M
   const brief = paragraphs.length > 0 && { brief: { paragraphs } };
   const reported = remarks.map((remark) => {
     const simulation = reports.find(({ lab }) => lab === labOf(remark.scene.cue));
-    return simulation ? { ...remark, simulation } : remark;
+    return simulation ? withReport(remark, simulation) : remark;
   });
   return { remarks: reported, ...brief, casts: readCasts(tokens, registry, warn), lines, problems: problems.all() };
 }

@@ -27,7 +27,12 @@ const press = (page: Page, name: string) => besideText(page).getByRole("button",
 const bars = (page: Page) => page.locator(".remark-bar > button");
 const picture = (page: Page) => page.locator(".remark-picture").getByText("Ann", { exact: true }).first();
 const loadedBy = (page: Page): Promise<string> =>
-  page.evaluate(() => performance.getEntriesByType("resource").map(({ name }) => name).join());
+  page.evaluate(() =>
+    performance
+      .getEntriesByType("resource")
+      .map(({ name }) => name)
+      .join(),
+  );
 
 test("a paper is explained and simulated in an untrusted folder, and is shared and published", async () => {
   const { editor, window } = await openWorkspace({ "tandem.pdf": tandemPdf() }, { guides: "none", viewport });
@@ -43,7 +48,11 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
 
   await step("the reader reads the commentary while the simulation is written", async () => {
     await press(page, "Explain this paper");
-    expect(await pane().getByLabel(/Simulate its protocol too.*two to five more requests/).isChecked()).toBe(true);
+    expect(
+      await pane()
+        .getByLabel(/Simulate its protocol too.*two to five more requests/)
+        .isChecked(),
+    ).toBe(true);
     await takePicture(page, "simulate-a-offer");
     await press(page, "Allow for this paper");
     await pane().getByText("Oracle is writing a simulation").waitFor();
@@ -71,7 +80,9 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     await window.reload();
     ({ page } = window);
     await bars(page).nth(1).click();
-    await pane().getByRole("link", { name: /So that no confirmed sale is lost/ }).waitFor();
+    await pane()
+      .getByRole("link", { name: /So that no confirmed sale is lost/ })
+      .waitFor();
     await pane().getByText("Left out: clients’ retries").first().waitFor();
     await picture(page).waitFor();
     expect(await bars(page).count()).toBe(4);
@@ -88,7 +99,7 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
 
   await step("the paper's sentence is a switch", async () => {
     await page.locator(".rule-switch").first().click();
-    await pane().getByText("S1 confirmed Ann’s sale").first().waitFor();
+    await pane().getByText("and crashed before S2 had a copy").first().waitFor();
     await takePicture(page, "simulate-g-switch");
     await page.keyboard.press("Escape");
   });

@@ -141,7 +141,11 @@ function SimulateButton({ isFirst, ...props }: ResultProps & { readonly isFirst:
   const simulate = async (): Promise<void> => (await loadAsk()).writeSimulation(props, { passage });
   return (
     <span class="explain-simulate" ref={root}>
-      <Button variant={isFirst ? "secondary" : "link"} title={simulationCost} onClick={() => announceFailure(simulate())}>
+      <Button
+        variant={isFirst ? "secondary" : "link"}
+        title={simulationCost}
+        onClick={() => announceFailure(simulate())}
+      >
         {passage ? "Simulate this" : "Simulate this paper"}
       </Button>
     </span>

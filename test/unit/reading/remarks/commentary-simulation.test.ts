@@ -74,7 +74,7 @@ it("a run joins the remark on its passage, which keeps its id, its words, its ev
     id: before!.id,
     fragments: before!.fragments,
     figure: "Figure 1",
-    paragraphs: [before!.paragraphs[0], "<strong>Differs from the paper:</strong> One log."],
+    paragraphs: [before!.paragraphs[0], expect.stringContaining("Differs from the paper:</strong> One log.")],
     scene: { headline: "Why seal?", cue: { kind: "run" }, keep: [{ step: "sealed" }], switches: [{ lab: "ferry" }] },
     simulation: { lab: "ferry", summary: "Checked for two.", details: ["<strong>Left out:</strong> crashes."] },
   });

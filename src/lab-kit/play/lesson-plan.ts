@@ -6,7 +6,7 @@ import { ScriptRunner } from "../runs/script-runner";
 import { openScenario, rulesInUse, setupFor } from "../settings";
 import type { EndedRun } from "../story/ending";
 import { type Pair, pairOf } from "../story/pair";
-import { noErrorsPropertyId } from "../user-lab";
+import { isUserLab, noErrorsPropertyId } from "../user-lab";
 import { decisionQuestion } from "./decision-question";
 import { type LessonPart, moveAt } from "./lesson-part";
 import { paragraphs, sentences, stepWords } from "./narrator";
@@ -74,10 +74,20 @@ function dangerOf(rule: ProtocolRule, runs: readonly EndedRun[]): Pair | undefin
   for (const run of runsToTry(runs, rule).slice(0, RUNS_PER_RULE)) {
     const pair = pairOf(run, rule);
     if (!pair || !isPlayable(pair)) continue;
-    if (decisionQuestion(pair)) return pair;
+    if (decisionQuestion(pair) || isUserLab(run.lab)) return pair;
     plain ??= pair;
   }
   return plain;
+}
+
+/** Returns the best danger first. A user's simulation may run in a slow sandbox, so its first two finds have to do. */
+function dangersIn(lab: Lab, runs: readonly EndedRun[]): readonly Pair[] {
+  const found: Pair[] = [];
+  for (const rule of lab.rules.filter(({ notInPaper }) => !notInPaper).slice(0, RULES_MAX)) {
+    const danger = isUserLab(lab) && found.length >= 2 ? undefined : dangerOf(rule, runs);
+    if (danger) found.push(danger);
+  }
+  return found.toSorted((a, b) => meritOf(b) - meritOf(a));
 }
 
 /** Adds to a lesson's last words the rules that it has shown to be needed. */
@@ -102,17 +112,13 @@ function withSummary(part: LessonPart, pairs: readonly Pair[]): LessonPart {
 export const laterParts = memoize((lab: Lab): readonly LessonPart[] => {
   if ((lab.play.firstMoves?.length ?? 0) > SHORT_LESSON_STEPS) return [];
   const runs = shortRuns(lab);
-  const [first, ...dangers] = lab.rules
-    .filter(({ notInPaper }) => !notInPaper)
-    .slice(0, RULES_MAX)
-    .flatMap((rule) => dangerOf(rule, runs) ?? [])
-    .toSorted((a, b) => meritOf(b) - meritOf(a));
+  const [first, ...dangers] = dangersIn(lab, runs);
   const shown = new Set([lessonStart(lab).scenario, first?.kept.scenario]);
   const others = runs.filter((one) => !shown.has(one.scenario) && moveAt(one, 0));
   const asking = others.find((one) => questionsIn(one).size > 0);
   const second = asking
     ? undefined
-    : dangers.find((one) => decisionQuestion(one) && one.kept.scenario !== first?.kept.scenario);
+    : dangers.find((one) => isUserLab(lab) || (decisionQuestion(one) && one.kept.scenario !== first?.kept.scenario));
   const another = second ? undefined : (asking ?? others.find((one) => isFeatured(one) && one.scenario.claim !== ""));
   const pairs = [first, second].filter((pair) => pair !== undefined);
   const parts = [

@@ -23,8 +23,8 @@ export const sentences = (...texts: Texts): string =>
 /** Returns the names, the numbers, and the stems of the longer words. */
 const termsOf = (text: string): readonly string[] =>
   (text.replace(/\b(?:The|Its?)\b/g, "").match(/[\p{Lu}\d][\p{L}\d]*|\bnot?\b|\p{Ll}{3,}/gu) ?? [])
-    .filter((word) => !/^(?:the|and|has|have|that|its)$/.test(word))
-    .map((word) => (/^\p{Ll}/u.test(word) ? word.slice(0, 4) : word));
+    .filter((word) => !/^(?:the|and|has|have|that|its|each|both|will|from|with|for|are)$/.test(word))
+    .map((word) => (/^\p{Ll}/u.test(word) ? word.replace(/s$/, "").slice(0, 4) : word));
 
 /** Returns the sentences of the texts that add something to those before them, and to what has been `said`. */
 export function addedTo(said: string, ...texts: Texts): string {

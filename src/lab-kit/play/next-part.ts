@@ -5,7 +5,7 @@ import { isInLesson, promptAt, showsIdea } from "./first-moves";
 import type { LessonPart } from "./lesson-part";
 import { laterParts } from "./lesson-plan";
 import { beginTurn, startLesson } from "./start";
-import { act, advance, isAtRest, movesOf, truncate, type Turn } from "./turn";
+import { act, advance, isAtRest, latestMove, movesOf, truncate, type Turn } from "./turn";
 
 /** Returns the part that follows, if the turn is at the end of one. */
 export const nextPartOf = (turn: Turn): LessonPart | undefined =>
@@ -22,9 +22,11 @@ function beginPart(lab: Lab, earlier: readonly Turn[]): Turn | undefined {
 export const beginNextPart = (turn: Turn): Turn =>
   (nextPartOf(turn) && beginPart(turn.lab, [...(turn.earlier ?? []), truncate(turn)])) ?? turn;
 
-/** Returns the start of the turn's part, unless that is the first. */
-export const restartPart = (turn: Turn): Turn | undefined =>
-  turn.earlier && isInLesson(turn) ? beginPart(turn.lab, turn.earlier) : undefined;
+/** In a later part, returns its start or, if no move has been made in it, the lesson's. */
+export function restartPart(turn: Turn): Turn | undefined {
+  if (!turn.earlier || !isInLesson(turn)) return undefined;
+  return latestMove(turn) ? beginPart(turn.lab, turn.earlier) : { ...startLesson(turn.lab), won: turn.won };
+}
 
 /** Returns the options that the user picked in a turn. */
 export const pickedOptions = (turn: Turn): readonly string[] => movesOf(turn).flatMap(({ option }) => option ?? []);

@@ -1,6 +1,7 @@
 // Teaches a rule in two parts. In the first, the reader predicts the step at which it decides, and then watches the run
 // fail without it. The second states the rule, and plays the same moment with it.
 import { conclusionAt } from "../story/conclusion";
+import { divergenceOf } from "../story/divergence";
 import { sentenceOf } from "../story/ending";
 import type { Pair, Side } from "../story/pair";
 import { decisionQuestion } from "./decision-question";
@@ -13,9 +14,11 @@ const LEAD_IN_STEPS = 8;
 
 const outcomeOptions = ["Yes", { label: "No", reply: "A run can be lucky, but this one is not." }];
 
-/** Returns the state in which a side's decision is about to be made. */
-const beforeDecision = (side: Side): number =>
-  stepsBetween(0, Math.min(side.decidedAt, side.to)).findLast((at) => moveAt(side, at)) ?? 0;
+/** Returns the state in which a side's decision is about to be made, or an earlier one if the sides part sooner. */
+function beforeDecision({ kept, broken }: Pair, side: Side): number {
+  const limit = Math.min(side.decidedAt, side.to, divergenceOf(kept, broken));
+  return stepsBetween(0, limit).findLast((at) => moveAt(side, at)) ?? 0;
+}
 
 /** Returns the earliest request or fault that is close enough to the decision, or else a step shortly before it. */
 function leadIn(side: Side, asked: number): number {
@@ -35,7 +38,7 @@ const labelAt = (side: Side, at: number, label: string): string | undefined =>
 /** Sets the scene, and asks the question. Without one, it says which rule is missing, and asks about the outcome. */
 function approachOf(pair: Pair, question: Question | undefined, isFirst: boolean): readonly LessonStop[] {
   const { broken, rule } = pair;
-  const asked = beforeDecision(broken);
+  const asked = beforeDecision(pair, broken);
   const from = leadIn(broken, asked);
   const earlier = tellSteps(broken, highlightsIn(broken, 0, from));
   const promise = isFirst ? promiseOf(pair) : undefined;
@@ -75,7 +78,7 @@ function approachOf(pair: Pair, question: Question | undefined, isFirst: boolean
 function withoutRule(pair: Pair, isFirst: boolean): LessonPart {
   const { broken, harm, failsAt } = pair;
   const question = decisionQuestion(pair);
-  const asked = beforeDecision(broken);
+  const asked = beforeDecision(pair, broken);
   const approach = approachOf(pair, question, isFirst);
   const shortcut =
     question && sentences("To see what is at stake, we have switched a rule off", stepWords(broken, asked).what);
@@ -108,7 +111,7 @@ function withoutRule(pair: Pair, isFirst: boolean): LessonPart {
 
 function withRule(pair: Pair): LessonPart {
   const { kept, rule } = pair;
-  const from = beforeDecision(kept);
+  const from = beforeDecision(pair, kept);
   const question = decisionQuestion(pair);
   const { what, why } = stepWords(kept, from);
   const decision = question ? sentences(what, question.reason ?? why) : "";

@@ -121,6 +121,7 @@ describe.each(
       expect([outcome(reload(state)), picked(reload(state))]).toEqual([outcome(state), picked(state)]);
     const restarted = update(states.findLast(lacksRule)!, { kind: "start over" });
     expect(articleOf(restarted)).toEqual(articleOf(states.find(lacksRule)!));
+    expect(articleOf(update(restarted, { kind: "start over" }))).toEqual(articleOf(open(lab)));
   });
 });
 

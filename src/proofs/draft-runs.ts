@@ -11,15 +11,15 @@ import { modelCheckingSetup, runFromPath } from "../lab-kit/checks/ablation";
 import { smokeTest } from "../lab-kit/checks/smoke-test";
 import { faultParameters } from "../lab-kit/fault-parameters";
 import type { Lab, Scenario } from "../lab-kit/lab";
-import { ScriptRunner } from "../lab-kit/runs/script-runner";
-import { openScenario, setupFor } from "../lab-kit/settings";
+import { openScenario } from "../lab-kit/settings";
 import { describeError } from "../lab-kit/source-error";
 import { diagramSourceOf } from "../lab-kit/story/diagram-of-run";
 import type { UserLab } from "../lab-kit/user-lab";
 import type { DraftFinding, DraftProgress } from "../reading/model/draft-report";
-import { type PlayedRun, tell, tellInLine } from "./draft-narration";
+import { type PlayedRun, playScenario, tell, tellInLine } from "./played-draft";
 
-const randomRuns = { withEveryRule: 40, withoutEachRule: 8 };
+/** Random runs end with whichever comes first: this many runs, or this many states that had not been drawn. */
+const effort = { withEveryRule: { runs: 24, states: 200 }, withoutEachRule: { runs: 3, states: 30 } };
 const randomStepsMax = 60;
 
 export function* checkRuns(
@@ -27,16 +27,16 @@ export function* checkRuns(
   counterexamples: readonly PlayedRun[],
 ): Generator<DraftProgress, readonly DraftFinding[], void> {
   const problems = [...unsearchedPlayFaults(lab)];
-  const scripted = lab.scenarios.map((scenario) => {
-    const setup = setupFor(lab, scenario);
-    const run = openScenario(lab, scenario, setup);
-    new ScriptRunner(scenario).prepare(run);
-    problems.push(...scenarioProblems({ lab, setup, run }, scenario));
-    return { lab, setup, run };
-  });
+  const scripted: PlayedRun[] = [];
+  for (const scenario of lab.scenarios) {
+    yield { stage: "pictures", states: 0 };
+    const played = playScenario(lab, scenario);
+    scripted.push(played);
+    problems.push(...scenarioProblems(played, scenario));
+  }
   const drawn = new Set<string>();
   // Only the first exception is recorded, and the search has reported any that it met.
-  for (const played of lab.thrown() ? [] : everyRun(lab, [...scripted, ...counterexamples])) {
+  for (const played of lab.thrown() ? [] : everyRun(lab, [...scripted, ...counterexamples], drawn)) {
     yield { stage: "pictures", states: 0 };
     const failure = firstFailure(lab, played, drawn);
     if (failure === undefined) continue;
@@ -95,12 +95,13 @@ function scenarioProblems(played: PlayedRun, scenario: Scenario): readonly strin
   ].filter((problem) => typeof problem === "string");
 }
 
-function* everyRun(lab: Lab, given: readonly PlayedRun[]): Generator<PlayedRun> {
+function* everyRun(lab: Lab, given: readonly PlayedRun[], drawn: ReadonlySet<string>): Generator<PlayedRun> {
   yield* given;
   for (const off of [[], ...lab.rules.map(({ id }) => [id])]) {
     const setup = { ...modelCheckingSetup(lab), off };
-    const count = off.length === 0 ? randomRuns.withEveryRule : randomRuns.withoutEachRule;
-    for (let seed = 1; seed <= count; seed++) {
+    const { runs, states } = off.length === 0 ? effort.withEveryRule : effort.withoutEachRule;
+    const enough = drawn.size + states;
+    for (let seed = 1; seed <= runs && drawn.size < enough; seed++) {
       const anyStep = ({ model, last, length, schedule }: Recording) => {
         const actions = model.enabled(last);
         const action = actions[uniformIndex(keyedRandom(seed, randomPurpose.which, length), actions.length)];
@@ -122,8 +123,9 @@ function firstFailure(lab: UserLab, played: PlayedRun, drawn: Set<string>): stri
     );
   };
   if (lab.thrown()) return describe(run.length);
-  for (const [cursor, { nodes, history }] of run.worlds.entries()) {
-    const key = canonicalJson([setup.off, nodes, history ?? []]);
+  const known = drawn.size;
+  for (const [cursor, { nodes }] of run.worlds.entries()) {
+    const key = canonicalJson(nodes);
     if (drawn.has(key)) continue;
     drawn.add(key);
     diagramSourceOf({ ...played, cursor });
@@ -131,6 +133,6 @@ function firstFailure(lab: UserLab, played: PlayedRun, drawn: Set<string>): stri
     for (const { message } of run.events[cursor - 1]?.sent ?? []) lab.presenter.message(message);
     if (lab.thrown()) return describe(cursor);
   }
-  tell(played);
+  if (drawn.size > known) tell(played);
   return describe(run.length);
 }

@@ -4,12 +4,12 @@ import { joinList } from "../base/text";
 import type { Lab } from "../lab-kit/lab";
 import { clipOfScene, handlesOfScene, pairOfSwitch, runOfScene } from "../lab-kit/scenes/guide-runs";
 import { findPictureFaults } from "../lab-kit/scenes/picture-faults";
-import type { Clip } from "../lab-kit/story/clip";
+import { type Clip, restOf } from "../lab-kit/story/clip";
 import { describeEnding } from "../lab-kit/story/ending";
 import { firstMatchingSteps } from "../lab-kit/story/step-search";
 import type { DraftFinding, NarratedScene } from "../reading/model/draft-report";
 import { labOf, type Scene, type Switch } from "../reading/model/scene";
-import { tell, tellInLine } from "./draft-narration";
+import { tell, tellInLine } from "./played-draft";
 import { checkLabels, sameOutcomeFaults } from "./label-faults";
 import { clipPicture } from "./panels";
 import { cueFaults, keepFaults, phraseFaults } from "./phrase-faults";
@@ -70,7 +70,7 @@ function playScene(lab: Lab, scene: Scene): CheckedScene {
     ],
     narration: {
       steps: withMoments(clip),
-      labels: labelsIn(clipPicture(clip, clip.staging.restsAt)),
+      labels: labelsIn(clipPicture(clip, restOf(clip))),
       switches: switches.map(({ rule, steps }) => ({ rule, steps })),
     },
   };

@@ -1,6 +1,5 @@
 // Model-checks a draft. Its first invariant must judge only what clients see, hold in every state, and fail without
 // each rule.
-import { formatInteger } from "../base/format-number";
 import { mapProgress } from "../base/generators";
 import { uniqueBy } from "../base/maps";
 import { joinList } from "../base/text";
@@ -10,15 +9,17 @@ import { canonicalJson } from "../kernel/canonical";
 import { historyEvents } from "../kernel/client-history";
 import type { RunSetup } from "../kernel/model";
 import type { NetworkProperty } from "../kernel/network";
-import { modelCheckingSetup, runFromPath, searchSafety } from "../lab-kit/checks/ablation";
+import { modelCheckingSetup, runFromPath, type SafetyResult, searchSafety, withoutProperties } from "../lab-kit/checks/ablation";
 import { faultNouns, safetyScope } from "../lab-kit/checks/search-scope";
 import type { Lab, ProtocolRule } from "../lab-kit/lab";
 import { noErrorsPropertyId } from "../lab-kit/user-lab";
 import type { CheckedRule, DraftFacts, DraftFinding, DraftProgress } from "../reading/model/draft-report";
-import { type PlayedRun, tell, tellInLine } from "./draft-narration";
+import { type PlayedRun, playScenario, tell, tellInLine } from "./played-draft";
+import { metered, OutOfWork } from "./metered-lab";
 
-/** A search of this size takes a few seconds in the sandbox. */
-const bounds: SearchBounds = { statesMax: 500_000, bytesMax: 2 ** 27 };
+/** A search within these limits takes well under a minute in the sandbox. Most drafts need a tenth of each. */
+const bounds: SearchBounds = { statesMax: 3_000_000, bytesMax: 2 ** 28 };
+const callsMax = 12_000;
 
 type Invariant = NetworkProperty<unknown, unknown>;
 
@@ -27,10 +28,40 @@ interface Searched extends Pick<DraftFacts, "promise" | "states" | "faults" | "r
   readonly counterexamples: readonly PlayedRun[];
 }
 
-const tooLarge = `The search stopped at ${formatInteger(bounds.statesMax)} states or at its memory limit, so nothing is proved. Allow each request only once, bound every counter and retry, use fewer nodes, requests or faults, and try channels: "fifo".`;
+const tooLarge = `The search is too large to finish, so nothing is proved. Allow each request only once, bound every counter and retry, record fewer operations, use fewer nodes or faults, and try channels: "fifo".`;
 
-const search = (lab: Lab, setup: RunSetup, stage: DraftProgress["stage"], until: string) =>
-  mapProgress(searchSafety(lab, { setup, bounds, until }), ({ states }): DraftProgress => ({ stage, states }));
+/**
+ * Searches until `until` is decided, and returns undefined if that is too much work. A goal would be evaluated in
+ * nearly every state, so it is left out unless it is the one that is wanted.
+ */
+function* search(
+  lab: Lab,
+  setup: RunSetup,
+  stage: DraftProgress["stage"],
+  until: string,
+): Generator<DraftProgress, SafetyResult | undefined, void> {
+  const searched = metered(withoutProperties(lab, ({ id, kind }) => kind === "reachable" && id !== until), callsMax);
+  try {
+    const result = yield* mapProgress(searchSafety(searched, { setup, bounds, until }), ({ states }) => ({ stage, states }));
+    return result.end === "states" || result.end === "bytes" ? undefined : result;
+  } catch (thrown) {
+    if (thrown instanceof OutOfWork) return undefined;
+    throw thrown;
+  }
+}
+
+/** A scenario with every rule on usually reaches each goal, which saves a search. */
+function* unreachedGoals(lab: Lab, goals: readonly Invariant[]): Generator<DraftProgress, readonly string[], void> {
+  const verdicts = lab.scenarios.filter(({ off }) => off.length === 0).flatMap((each) => playScenario(lab, each).run.verdicts());
+  const problems: string[] = [];
+  for (const { id, title } of goals) {
+    if (verdicts.some(({ property, decidedAt }) => property === id && decidedAt !== undefined)) continue;
+    const result = yield* search(lab, modelCheckingSetup(lab), "safety", id);
+    if (!result) problems.push(`No scenario reaches the goal “${title}”, and no search could. Let a scenario reach it.`);
+    else if (result.witnesses.length === 0) problems.push(`No run reaches the goal “${title}”.`);
+  }
+  return problems;
+}
 
 export function* searchDraft(lab: Lab): Generator<DraftProgress, Searched, void> {
   const smallest = modelCheckingSetup(lab);
@@ -44,21 +75,22 @@ export function* searchDraft(lab: Lab): Generator<DraftProgress, Searched, void>
   const setups = [smallest, ...lab.rules.map(({ broken }) => modelCheckingSetup(lab, broken))];
   for (const setup of uniqueBy(setups, ({ parameters }) => canonicalJson(parameters))) {
     const result = yield* search(lab, setup, "safety", anyProperty);
-    const scope = safetyScope(lab, setup, result);
-    const [violation] = result.violations;
-    states += result.states;
-    for (const [id, budget] of Object.entries(scope.faults ?? {})) if (budget > 0) faults.add(id);
-    isSafe = !violation && result.complete;
-    if (violation) {
+    const [violation] = result?.violations ?? [];
+    isSafe = result?.complete === true && !violation;
+    if (!result) problems.push(tooLarge);
+    else if (violation) {
       const played = { lab, setup, run: runFromPath(lab, setup, violation.path) };
       const failure = violation.property === noErrorsPropertyId ? "a handler throws" : `“${violation.property}” fails`;
       problems.push(`With every rule on, ${failure} in this run: ${tellInLine(played)}`);
-    } else if (!result.complete && !result.undecided) problems.push(tooLarge);
-    else problems.push(...scope.warnings);
+    } else {
+      const scope = safetyScope(lab, setup, result);
+      states += result.states;
+      for (const [id, budget] of Object.entries(scope.faults ?? {})) if (budget > 0) faults.add(id);
+      problems.push(...scope.warnings);
+    }
     if (!isSafe) break;
-    if (setup === smallest)
-      problems.push(...scope.unexercised.map(({ title }) => `No run reaches or tests “${title}”.`));
   }
+  if (isSafe) problems.push(...(yield* unreachedGoals(lab, properties.filter(({ kind }) => kind === "reachable"))));
   const rules: CheckedRule[] = [];
   const counterexamples: PlayedRun[] = [];
   for (const rule of lab.rules) {
@@ -101,12 +133,11 @@ function* failureWithout(
 ): Generator<DraftProgress, PlayedRun | string, void> {
   const kept = modelCheckingSetup(lab, broken);
   const setup = { ...kept, off: [id] };
-  const { violations, complete } = yield* search(lab, setup, "rules", promise.id);
-  const violation = violations.find(({ property }) => property === noErrorsPropertyId || property === promise.id);
+  const result = yield* search(lab, setup, "rules", promise.id);
+  if (!result) return `Without the rule “${id}”, no failure was found. ${tooLarge}`;
+  const violation = result.violations.find(({ property }) => [noErrorsPropertyId, promise.id].includes(property));
   if (!violation)
-    return complete
-      ? `“${promise.title}” holds in every state without the rule “${id}”. Model the situation that needs the rule, or make the rule a fixed part of the code.`
-      : `Without the rule “${id}”, no failure was found. ${tooLarge}`;
+    return `“${promise.title}” holds in every state without the rule “${id}”. Model the situation that needs the rule, or make the rule a fixed part of the code.`;
   const played = { lab, setup, run: runFromPath(lab, setup, violation.path) };
   if (violation.property === noErrorsPropertyId)
     return `Without the rule “${id}”, a handler throws in this run: ${tellInLine(played)}`;

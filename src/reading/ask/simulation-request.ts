@@ -1,7 +1,7 @@
 // The requests for a paper's simulation: to write it, to repair it, and to compare it with the paper. They are built
 // from the paper and the model's own draft alone.
 import { ellipsise } from "../../base/text";
-import { markedSpans } from "../guide-check/draft-sources";
+import { markedWords } from "../guide-check/draft-sources";
 import type { DraftFacts } from "../model/draft-report";
 import { lengthOf, type Stretch, stretchesOf, textOf } from "./paper-parts";
 import { evidenceRules, fitting, tagged, untranslatedRule, voice } from "./request";
@@ -168,8 +168,8 @@ const numbered = (steps: readonly string[]): string => steps.map((step, at) => `
 /** `numbers` has the number of each scene's remark. */
 function runsText({ rules, scenes }: DraftFacts, numbers: readonly number[], { passages }: SimulationSubject): string {
   const ofRules = rules.map((rule) => {
-    const struck = markedSpans(rule, passages).map((span) => passages.plainText(span));
-    return `The rule ${rule.id} strikes: ${struck.join(" ") || "nothing"}\nThe shortest failure without it:\n${numbered(rule.counterexample)}`;
+    const struck = markedWords(rule, passages);
+    return `The rule ${rule.id} strikes: ${struck || "nothing"}\nThe shortest failure without it:\n${numbered(rule.counterexample)}`;
   });
   const ofRemarks = scenes.flatMap(({ steps, labels, switches }, at) => [
     `Remark ${numbers[at]}'s run, with its moments in brackets:\n${numbered(steps)}\nIts picture's labels: ${labels.join(" | ")}`,

@@ -19,8 +19,14 @@ export interface RemarksText extends Pick<ParsedRemarks, "remarks" | "lines"> {
 }
 
 /** Returns the words that a rule's switch strikes through, a line at a time. Empty if the paper lacks them. */
-export const markedSpans = ({ mark }: CheckedRule, passages: PassageFinder): readonly TextSpan[] =>
+const markedSpans = ({ mark }: CheckedRule, passages: PassageFinder): readonly TextSpan[] =>
   (mark && new SentenceFinder(passages).find(mark.phrase, mark)?.spans) ?? [];
+
+/** Returns those words as text. */
+export function markedWords(rule: CheckedRule, passages: PassageFinder): string {
+  const spans = markedSpans(rule, passages);
+  return spans[0] ? passages.plainText({ start: spans[0].start, end: spans.at(-1)?.end ?? 0 }) : "";
+}
 
 /** A finding's `scene` is the index of its remark. `lab` is the simulation's id. */
 export function draftSourceFindings(
@@ -75,7 +81,7 @@ function misplacedMark(
     .flatMap((words) => occurrencesOf([{ words }], passages))
     .filter((span) => overlaps(span, passage));
   if (switched.length === 0 || switched.some((span) => marked.some((each) => overlaps(span, each)))) return undefined;
-  const words = marked.map((span) => passages.plainText(span)).join(" ");
+  const words = markedWords(rule, passages);
   return {
     message: `The switch of “${rule.id}” is on “${sentence}”, but the rule's “inPaper” marks “${words}”. Put both on the words that state the rule.`,
   };

@@ -1,9 +1,19 @@
-// Tells a draft's runs in plain sentences, for the model that is to mend or review it.
+// Plays a draft's scenarios, and tells its runs in plain sentences, for the model that is to mend or review it.
+import type { Lab, Scenario } from "../lab-kit/lab";
+import { ScriptRunner } from "../lab-kit/runs/script-runner";
+import { openScenario, setupFor } from "../lab-kit/settings";
 import type { Clip } from "../lab-kit/story/clip";
 import { formatPhrase } from "../views/presenter";
 import { narrationOf } from "./transcript";
 
 export type PlayedRun = Pick<Clip, "lab" | "setup" | "run">;
+
+export function playScenario(lab: Lab, scenario: Scenario): PlayedRun {
+  const setup = setupFor(lab, scenario);
+  const run = openScenario(lab, scenario, setup);
+  new ScriptRunner(scenario).prepare(run);
+  return { lab, setup, run };
+}
 
 /** Returns one sentence for each step up to state `to`, and then one for each violation so far. */
 export function tell(played: PlayedRun, to = played.run.length): readonly string[] {

@@ -58,7 +58,7 @@ const caveatOf = ({ kind, text }: Departure): string =>
 
 const questionOf = ({ id, title, counterexample }: CheckedRule): OpenQuestion => ({
   rule: id,
-  question: `As the model reads this paper, its protocol can fail, so the simulation adds a rule: “${plainLine(title, fieldLengthMax)}”. Its switch plays the run without that rule. Does the paper prevent that run in a way that the simulation misses?`,
+  question: `As the model reads this paper, its protocol can fail, so the simulation adds a rule: “${plainLine(title, fieldLengthMax)}”. Does the paper prevent the failing run in some way that the simulation misses?`,
   run: counterexample,
 });
 

@@ -9,7 +9,13 @@ import { canonicalJson } from "../kernel/canonical";
 import { historyEvents } from "../kernel/client-history";
 import type { RunSetup } from "../kernel/model";
 import type { NetworkProperty } from "../kernel/network";
-import { modelCheckingSetup, runFromPath, type SafetyResult, searchSafety, withoutProperties } from "../lab-kit/checks/ablation";
+import {
+  modelCheckingSetup,
+  runFromPath,
+  type SafetyResult,
+  searchSafety,
+  withoutProperties,
+} from "../lab-kit/checks/ablation";
 import { faultNouns, safetyScope } from "../lab-kit/checks/search-scope";
 import type { Lab, ProtocolRule } from "../lab-kit/lab";
 import { noErrorsPropertyId } from "../lab-kit/user-lab";
@@ -40,9 +46,15 @@ function* search(
   stage: DraftProgress["stage"],
   until: string,
 ): Generator<DraftProgress, SafetyResult | undefined, void> {
-  const searched = metered(withoutProperties(lab, ({ id, kind }) => kind === "reachable" && id !== until), callsMax);
+  const searched = metered(
+    withoutProperties(lab, ({ id, kind }) => kind === "reachable" && id !== until),
+    callsMax,
+  );
   try {
-    const result = yield* mapProgress(searchSafety(searched, { setup, bounds, until }), ({ states }) => ({ stage, states }));
+    const result = yield* mapProgress(searchSafety(searched, { setup, bounds, until }), ({ states }) => ({
+      stage,
+      states,
+    }));
     return result.end === "states" || result.end === "bytes" ? undefined : result;
   } catch (thrown) {
     if (thrown instanceof OutOfWork) return undefined;
@@ -52,12 +64,15 @@ function* search(
 
 /** A scenario with every rule on usually reaches each goal, which saves a search. */
 function* unreachedGoals(lab: Lab, goals: readonly Invariant[]): Generator<DraftProgress, readonly string[], void> {
-  const verdicts = lab.scenarios.filter(({ off }) => off.length === 0).flatMap((each) => playScenario(lab, each).run.verdicts());
+  const verdicts = lab.scenarios
+    .filter(({ off }) => off.length === 0)
+    .flatMap((each) => playScenario(lab, each).run.verdicts());
   const problems: string[] = [];
   for (const { id, title } of goals) {
     if (verdicts.some(({ property, decidedAt }) => property === id && decidedAt !== undefined)) continue;
     const result = yield* search(lab, modelCheckingSetup(lab), "safety", id);
-    if (!result) problems.push(`No scenario reaches the goal “${title}”, and no search could. Let a scenario reach it.`);
+    if (!result)
+      problems.push(`No scenario reaches the goal “${title}”, and no search could. Let a scenario reach it.`);
     else if (result.witnesses.length === 0) problems.push(`No run reaches the goal “${title}”.`);
   }
   return problems;
@@ -90,7 +105,13 @@ export function* searchDraft(lab: Lab): Generator<DraftProgress, Searched, void>
     }
     if (!isSafe) break;
   }
-  if (isSafe) problems.push(...(yield* unreachedGoals(lab, properties.filter(({ kind }) => kind === "reachable"))));
+  if (isSafe)
+    problems.push(
+      ...(yield* unreachedGoals(
+        lab,
+        properties.filter(({ kind }) => kind === "reachable"),
+      )),
+    );
   const rules: CheckedRule[] = [];
   const counterexamples: PlayedRun[] = [];
   for (const rule of lab.rules) {

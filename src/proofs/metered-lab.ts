@@ -18,7 +18,10 @@ export function metered(lab: Lab, callsMax: number): Lab {
   const meteredProperty = (property: NetworkProperty<unknown, unknown>): NetworkProperty<unknown, unknown> => {
     const { id, checkHistory, nodeViews } = property;
     if (checkHistory)
-      return { ...property, checkHistory: (events) => (charge(1 + events.length / eventsPerCall), checkHistory(events)) };
+      return {
+        ...property,
+        checkHistory: (events) => (charge(1 + events.length / eventsPerCall), checkHistory(events)),
+      };
     if (!nodeViews || id === noErrorsPropertyId) return property;
     return { ...property, nodeViews: { ...nodeViews, holds: (views) => (charge(1), nodeViews.holds(views)) } };
   };

@@ -1,5 +1,5 @@
 // Prepares a model's draft for its check, and turns the check's report into findings or into a finished simulation.
-import { collapseWhitespace, ellipsise, formatCount } from "../../base/text";
+import { collapseWhitespace, ellipsise, formatCount, lettersAndDigits } from "../../base/text";
 import { draftSourceFindings } from "../guide-check/draft-sources";
 import { anchorProblems } from "../guide-check/remark-anchors";
 import { SourcePaper } from "../guide-check/source-paper";
@@ -119,14 +119,21 @@ export function prepareCheck(
   return { job: { lab, source: parts.source, scenes: parsed.remarks.map(({ scene }) => scene) }, judge };
 }
 
-function formFindings({ scope, omissions, remarks }: DraftParts, facts: DraftFacts | undefined): readonly string[] {
+function formFindings(
+  { scope, omissions, source, remarks }: DraftParts,
+  facts: DraftFacts | undefined,
+): readonly string[] {
   const count = Object.keys(remarks).length;
   const { simplifications = [], rules = [] } = facts ?? {};
+  // The switches in the PDF come from the literals in the definition, without running it.
+  const literals = lettersAndDigits(source.slice(source.indexOf("export default")));
+  const isComputed = rules.some(({ mark }) => mark && !literals.includes(lettersAndDigits(mark.phrase)));
   const unlabelled = simplifications.flatMap((each, at) => (departureOf(each) ? [] : at + 1));
   return [
     count < remarksMin && `The draft has ${formatCount(count, "remark")}. Write three to five.`,
     (scope === "" || omissions === "") && "The lines Scope and Omissions are both needed.",
     facts && simplifications.length === 0 && "List the departures from the paper in “simplifications”.",
+    isComputed && "Write “rules”, with each “inPaper”, as literals inside protocol({ … }).",
     ...unlabelled.map(
       (position) =>
         `Simplification ${position} must start with one of the three labels, say whether safety depends on it, and have at most ${departureLengthMax} characters.`,

@@ -48,5 +48,7 @@ it("leaves a guide that a person has reviewed to the ordinary checks", () => {
 });
 
 it("prints the remarks of a guide that has no article", () => {
-  expect(idsrgGuide(guide, "--article").stdout).toMatch(/## Remarks[^]*read lease[^]*┌ Why wait\?[^]*┌ Crossed out: only after/);
+  expect(idsrgGuide(guide, "--article").stdout).toMatch(
+    /## Remarks[^]*read lease[^]*┌ Why wait\?[^]*┌ Crossed out: only after/,
+  );
 });

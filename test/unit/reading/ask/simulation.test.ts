@@ -21,7 +21,15 @@ beforeAll(async () => {
     { number: "2", title: "Normal operation" },
     { number: "3", title: "Failover" },
   ];
-  subject = { title: tandemTitle, lab: "own", passages, labels: { labelOf: String }, figures: [], steps, simulated: [] };
+  subject = {
+    title: tandemTitle,
+    lab: "own",
+    passages,
+    labels: { labelOf: String },
+    figures: [],
+    steps,
+    simulated: [],
+  };
 });
 
 const limits = { room: 400_000, takesPictures: false };
@@ -45,7 +53,7 @@ interface Conversation {
 function converse(...replies: readonly (string | Omit<Received, "model">)[]): Conversation {
   const stages: string[] = [];
   let message = "";
-  for (let drafting = noDrafting; ; ) {
+  for (let drafting = noDrafting; ;) {
     const step = nextDraftingStep(subject, drafting);
     if (step.kind === "done") return { stages, message, outcome: step.outcome };
     if (step.kind === "check") {
@@ -72,7 +80,8 @@ const edited = (text: string, ...edits: readonly Edit[]): string =>
     return before.replace(from, () => to);
   }, text);
 
-const codeReply = (...edits: readonly Edit[]): string => `\`\`\`ts\n${edited(tandemSource, ...edits)}\`\`\`\nEnd of reply`;
+const codeReply = (...edits: readonly Edit[]): string =>
+  `\`\`\`ts\n${edited(tandemSource, ...edits)}\`\`\`\nEnd of reply`;
 
 const invariant = `history: (events) => events.filter((event) => event.type === "answer" && event.output === "booked").length <= 1`;
 const refusal = `here.rules.refuseOld && server.role === "primary"`;
@@ -84,7 +93,9 @@ describe("a sound draft", () => {
   it("is reviewed once, and says what was checked", () => {
     const conversation = converse(tandemReply, soundReview);
     expect(conversation.stages).toEqual(["write", "review"]);
-    expect(conversation.message).toContain("The rule waitForBackup strikes: only after the backup has acknowledged the copy\n");
+    expect(conversation.message).toContain(
+      "The rule waitForBackup strikes: only after the backup has acknowledged the copy\n",
+    );
     expect(conversation.message).toContain("protocol<Tandem>");
     expect(conversation.message).not.toContain("<cosmetic>");
     expect(simulationOf(conversation)).toMatchObject({
@@ -103,9 +114,11 @@ describe("a sound draft", () => {
       ["§2 Normal operation", "waitForBackup", 1],
       ["§3 Failover", "refuseOld", 2],
     ]);
-    expect(readLinks(remarks[2]?.markdown ?? "").map(({ href }) => href).join(" ")).toBe(
-      "lab:own/slow#told rule:own/refuseOld evidence:1 step:promoted step:resold step:refused step:told",
-    );
+    expect(
+      readLinks(remarks[2]?.markdown ?? "")
+        .map(({ href }) => href)
+        .join(" "),
+    ).toBe("lab:own/slow#told rule:own/refuseOld evidence:1 step:promoted step:resold step:refused step:told");
   });
 
   it("admits a difference from the paper in its first remark, if no other does", () => {
@@ -130,10 +143,16 @@ describe("a sound draft", () => {
   });
 
   it.each([
-    ["reasoning with an attempt", `<think>\n\`\`\`ts\nimport { x } from "./lab-kit";\n\`\`\`\nNo protocol: hmm\n</think>\n${tandemReply}`],
+    [
+      "reasoning with an attempt",
+      `<think>\n\`\`\`ts\nimport { x } from "./lab-kit";\n\`\`\`\nNo protocol: hmm\n</think>\n${tandemReply}`,
+    ],
     ["a fence around everything", `Here it is:\n\n\`\`\`\`markdown\n${tandemReply}\n\`\`\`\`\nI hope that helps.`],
     ["no fences", tandemReply.replaceAll(/^```.*\n/gm, "")],
-    ["bold labels and no last line", tandemReply.replaceAll(/^([A-Z][a-z ]+\d?):/gm, "**$1:**").replace("End of reply", "")],
+    [
+      "bold labels and no last line",
+      tandemReply.replaceAll(/^([A-Z][a-z ]+\d?):/gm, "**$1:**").replace("End of reply", ""),
+    ],
     ["no numbers, and Windows line endings", tandemReply.replaceAll(/^Remark \d/gm, "Remark").replaceAll("\n", "\r\n")],
   ])("is read from a reply with %s", (_, reply) => {
     expect(converse(reply, soundReview).outcome).toEqual(converse(tandemReply, soundReview).outcome);
@@ -150,41 +169,148 @@ describe("a sound draft", () => {
 it.each<readonly [string, RegExp, ...Edit[]]>([
   ["does not compile", /does not run: .*own\.lab\.ts:\d+/, ["const clients =", "const clients = ="]],
   ["is unsafe", /With every rule on, “once” fails in this run: \(1\) .* Result: Ann and Bob/, unsafe],
-  ["has a handler that throws", /a handler throws in this run: .*no ack/, ["Refuse: (server, { buyer }, _, here) => {", `Refuse: (server, { buyer }, _, here) => { throw new Error("no ack");`]],
-  ["has an invariant that reads the rules", /only what clients see/, [invariant, "holds: (_, { rules }) => rules.waitForBackup && rules.refuseOld"]],
+  [
+    "has a handler that throws",
+    /a handler throws in this run: .*no ack/,
+    [
+      "Refuse: (server, { buyer }, _, here) => {",
+      `Refuse: (server, { buyer }, _, here) => { throw new Error("no ack");`,
+    ],
+  ],
+  [
+    "has an invariant that reads the rules",
+    /only what clients see/,
+    [invariant, "holds: (_, { rules }) => rules.waitForBackup && rules.refuseOld"],
+  ],
   [
     "passes the rules to its invariant in a variable",
     /although no client gets a wrong answer/,
     ["const clients =", "let isBroken = false;\nconst clients ="],
-    ["onStart: (_, here) => {", "onStart: (_, here) => { isBroken = !here.rules.waitForBackup || !here.rules.refuseOld;"],
+    [
+      "onStart: (_, here) => {",
+      "onStart: (_, here) => { isBroken = !here.rules.waitForBackup || !here.rules.refuseOld;",
+    ],
     [invariant, "history: () => !isBroken"],
   ],
-  ["has a vacuous invariant", /holds in every state without the rule “waitForBackup”/, [invariant, "history: () => true"]],
-  ["puts a vacuous invariant first", /Every rule must protect the first invariant, “first”/, ["invariants: {", `invariants: { first: { title: "All is well", history: () => true },`]],
-  ["has a rule that changes nothing", /holds in every state without the rule “refuseOld”/, [refusal, `server.role === "primary"`]],
+  [
+    "has a vacuous invariant",
+    /holds in every state without the rule “waitForBackup”/,
+    [invariant, "history: () => true"],
+  ],
+  [
+    "puts a vacuous invariant first",
+    /Every rule must protect the first invariant, “first”/,
+    ["invariants: {", `invariants: { first: { title: "All is well", history: () => true },`],
+  ],
+  [
+    "has a rule that changes nothing",
+    /holds in every state without the rule “refuseOld”/,
+    [refusal, `server.role === "primary"`],
+  ],
   ["never reaches its goal", /No run reaches the goal/, [`down.includes("S1")`, `down.includes("S2")`]],
-  ["has no bound on its requests", /too large to finish/, [`role === "client" && told === "nothing"`, `role === "client" && told !== "waiting"`]],
-  ["crashes a node that the search does not", /scenarios allow crashes, but the search does not/, ["  smallest: { crashes: 1 },\n", ""]],
-  ["offers a fault that was not searched", /offers a drop/, ["  scenarios: {", `  play: { faults: ["drop"] },\n  scenarios: {`]],
-  ["has a script that does not fit", /Cue 3 of the script of “sale” .* In flight, oldest first: Copy from S1 to S2/, [`cue.deliver("Copy", "S1", "S2"), cue.deliver("Ack"`, `cue.deliver("Ack"`]],
-  ["cannot draw a state off its scripts", /With every rule on, the code throws: no slot/, throwsIf(`stateOf("S1").owner === "Bob"`)],
-  ["cannot draw a state without a rule", /Without the rule “waitForBackup”, the code throws: no slot/, throwsIf(`stateOf("Ann").told === "booked" && stateOf("S2").owner === null`)],
-  ["invents a rule's phrase", /the phrase “the backup rejects every copy from” is not in the paper/, [`"the backup refuses every copy from"`, `"the backup rejects every copy from"`]],
-  ["invents a rule's clause", /the clause “only once the backup”/, [`clause: "only after the backup"`, `clause: "only once the backup"`]],
-  ["invents a restatement", /the restatement “waits for the copy”/, [`clause: "only after the backup"`, `restated: "waits for the copy"`]],
-  ["marks a rule on another sentence", /Remark 3: The switch of “refuseOld” .* marks “Failover takes under/, [`"the backup refuses every copy from"`, `"takes under a second on our"`]],
-  ["invents a passage", /Remark 3: “is rejected steps down” is not in the paper/, ["… is refused steps down", "… is rejected steps down"]],
-  ["has two remarks on one passage", /Remark 2: .* overlaps that of remark 1/, ["… sends a copy to the backup", "… has acknowledged the copy"]],
-  ["invents evidence", /Remark 1: The evidence “If the leases stop/, ["{{If the primary's heartbeats stop", "{{If the leases stop"]],
-  ["invents a quotation", /Remark 3: .*“a read lease on the seat”/, ["The backup does.", "The paper calls it “a read lease on the seat”."]],
+  [
+    "has no bound on its requests",
+    /too large to finish/,
+    [`role === "client" && told === "nothing"`, `role === "client" && told !== "waiting"`],
+  ],
+  [
+    "crashes a node that the search does not",
+    /scenarios allow crashes, but the search does not/,
+    ["  smallest: { crashes: 1 },\n", ""],
+  ],
+  [
+    "offers a fault that was not searched",
+    /offers a drop/,
+    ["  scenarios: {", `  play: { faults: ["drop"] },\n  scenarios: {`],
+  ],
+  [
+    "has a script that does not fit",
+    /Cue 3 of the script of “sale” .* In flight, oldest first: Copy from S1 to S2/,
+    [`cue.deliver("Copy", "S1", "S2"), cue.deliver("Ack"`, `cue.deliver("Ack"`],
+  ],
+  [
+    "cannot draw a state off its scripts",
+    /With every rule on, the code throws: no slot/,
+    throwsIf(`stateOf("S1").owner === "Bob"`),
+  ],
+  [
+    "cannot draw a state without a rule",
+    /Without the rule “waitForBackup”, the code throws: no slot/,
+    throwsIf(`stateOf("Ann").told === "booked" && stateOf("S2").owner === null`),
+  ],
+  [
+    "invents a rule's phrase",
+    /the phrase “the backup rejects every copy from” is not in the paper/,
+    [`"the backup refuses every copy from"`, `"the backup rejects every copy from"`],
+  ],
+  [
+    "invents a rule's clause",
+    /the clause “only once the backup”/,
+    [`clause: "only after the backup"`, `clause: "only once the backup"`],
+  ],
+  [
+    "invents a restatement",
+    /the restatement “waits for the copy”/,
+    [`clause: "only after the backup"`, `restated: "waits for the copy"`],
+  ],
+  [
+    "marks a rule on another sentence",
+    /Remark 3: The switch of “refuseOld” .* marks “Failover takes under/,
+    [`"the backup refuses every copy from"`, `"takes under a second on our"`],
+  ],
+  [
+    "computes a rule's mark",
+    /as literals inside protocol/,
+    [`{ phrase: "the backup refuses every copy from" }`, "mark"],
+    ["const clients =", `const mark = { phrase: "the backup refuses every copy from" };\nconst clients =`],
+  ],
+  [
+    "invents a passage",
+    /Remark 3: “is rejected steps down” is not in the paper/,
+    ["… is refused steps down", "… is rejected steps down"],
+  ],
+  [
+    "has two remarks on one passage",
+    /Remark 2: .* overlaps that of remark 1/,
+    ["… sends a copy to the backup", "… has acknowledged the copy"],
+  ],
+  [
+    "invents evidence",
+    /Remark 1: The evidence “If the leases stop/,
+    ["{{If the primary's heartbeats stop", "{{If the leases stop"],
+  ],
+  [
+    "invents a quotation",
+    /Remark 3: .*“a read lease on the seat”/,
+    ["The backup does.", "The paper calls it “a read lease on the seat”."],
+  ],
   ["invents a number", /Remark 3: “30 seconds” was not found/, ["The backup does.", "The paper waits for 30 seconds."]],
   ["invents a section", /Remark 3: §9\.4 was not found/, ["The backup does.", "The backup does (§9.4)."]],
-  ["invents a crash", /Remark 3: .* nothing crashes in its run/, ["Cause: S2 acknowledged", "Cause: S1 crashed, and S2 acknowledged"]],
-  ["has a switch that breaks nothing", /Remark 2: Its scenario goes no worse without/, ["Scenario: crash", "Scenario: sale"]],
+  [
+    "invents a crash",
+    /Remark 3: .* nothing crashes in its run/,
+    ["Cause: S2 acknowledged", "Cause: S1 crashed, and S2 acknowledged"],
+  ],
+  [
+    "has a switch that breaks nothing",
+    /Remark 2: Its scenario goes no worse without/,
+    ["Scenario: crash", "Scenario: sale"],
+  ],
   ["has a rule without a switch", /“refuseOld” needs a switch/, ["Rule: refuseOld\n", ""]],
   ["has a switch without its outcomes", /Remark 3: Its rule needs the lines/, ["With it: Ann gets an error\n", ""]],
-  ["shows no harm", /so it shows no harm/, ["return board(column([people, space(), row([machine(\"S1\"), space(), machine(\"S2\")])]), { description });", `return board(row([server("S1")]), { description, omits: ["Ann", "Bob", "S2"] });`]],
-  ["names a moment that does not occur", /Remark 3: This scene has no step “denied”/, ["(step:refused)", "(step:denied)"]],
+  [
+    "shows no harm",
+    /so it shows no harm/,
+    [
+      'return board(column([people, space(), row([machine("S1"), space(), machine("S2")])]), { description });',
+      `return board(row([server("S1")]), { description, omits: ["Ann", "Bob", "S2"] });`,
+    ],
+  ],
+  [
+    "names a moment that does not occur",
+    /Remark 3: This scene has no step “denied”/,
+    ["(step:refused)", "(step:denied)"],
+  ],
   ["does not label a departure", /Simplification 2 must start with/, ["Differs from the paper: no", "No"]],
 ])("refuses a draft that %s", (_, finding, ...edits) => {
   const { stages, message } = converse(edited(tandemReply, ...edits));
@@ -193,7 +319,10 @@ it.each<readonly [string, RegExp, ...Edit[]]>([
 });
 
 it("reports a draft that exhausts the sandbox, and nothing else about it", async () => {
-  const source = edited(tandemSource, ["Announce: (client, _, from) => (", "Announce: (client, _, from) => (Array(1e8).fill(from), "]);
+  const source = edited(tandemSource, [
+    "Announce: (client, _, from) => (",
+    "Announce: (client, _, from) => (Array(1e8).fill(from), ",
+  ]);
   const lab = await sandboxedLabFrom({ "own.lab.ts": source });
   expect(runToEnd(checkDraft(() => lab, []))).toEqual({
     findings: [{ message: expect.stringMatching(/^The simulation does not run: .*memory/) }],
@@ -205,7 +334,10 @@ describe("the conversation", () => {
   const broken = edited(tandemReply, unsafe);
 
   it("ends at once if the paper has no protocol", () => {
-    expect(converse("**No protocol:** It is a benchmark.").outcome).toEqual({ kind: "no protocol", reason: "It is a benchmark." });
+    expect(converse("**No protocol:** It is a benchmark.").outcome).toEqual({
+      kind: "no protocol",
+      reason: "It is a benchmark.",
+    });
   });
 
   it("takes a repair that sends only the code, or only one remark", () => {
@@ -243,7 +375,9 @@ describe("the conversation", () => {
     expect(converse(tandemReply, mend).message).toMatch(/<objections>\n- the paper's order differs/);
     const failed = { kind: "failed", message: expect.stringContaining("differed from the paper") };
     expect(converse(tandemReply, mend, broken, broken, broken).outcome).toMatchObject(failed);
-    expect(converse(tandemReply, "Problem: it is wrong.", "Sorry.", tandemReply, "Sorry.").outcome).toMatchObject(failed);
+    expect(converse(tandemReply, "Problem: it is wrong.", "Sorry.", tandemReply, "Sorry.").outcome).toMatchObject(
+      failed,
+    );
   });
 
   it("reviews a repair that might have undone the review", () => {
@@ -260,9 +394,18 @@ describe("the conversation", () => {
   });
 
   it("puts a failure of the paper's own protocol as a question, with its run", () => {
-    const added: Edit = [`"the backup refuses every copy from" }`, `"the backup refuses every copy from", fit: "opposite" }`];
+    const added: Edit = [
+      `"the backup refuses every copy from" }`,
+      `"the backup refuses every copy from", fit: "opposite" }`,
+    ];
     const { questions, remarks } = simulationOf(converse(edited(tandemReply, added), soundReview));
-    expect(questions).toEqual([{ rule: "refuseOld", question: expect.stringMatching(/\?$/), run: expect.arrayContaining(["S2 stores the copy of Ann's sale."]) }]);
+    expect(questions).toEqual([
+      {
+        rule: "refuseOld",
+        question: expect.stringMatching(/\?$/),
+        run: expect.arrayContaining(["S2 stores the copy of Ann's sale."]),
+      },
+    ]);
     expect(remarks[2]?.blocks.caveats.at(-1)).toMatch(/^\*\*An open question:\*\* .*adds a rule/);
   });
 });
@@ -283,7 +426,9 @@ describe("the first request", () => {
   it("names the reader's passage and the earlier simulations, if there are any", () => {
     const start = subject.passages.paper.text.indexOf("A theatre");
     const tags = /<already-simulated>\nTandem: one failover\n[^]*<passage>\nA theatre\n/;
-    expect(request({ passage: { start, end: start + 9 }, simulated: ["Tandem: one failover"] })?.messages[0]?.text).toMatch(tags);
+    expect(
+      request({ passage: { start, end: start + 9 }, simulated: ["Tandem: one failover"] })?.messages[0]?.text,
+    ).toMatch(tags);
     expect(request({})?.messages[0]?.text).not.toMatch(/<passage>|<already-simulated>/);
   });
 });

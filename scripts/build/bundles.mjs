@@ -128,6 +128,7 @@ const pages = [
   { entryPoints: ["src/webview/pages/session/reader.css"], outfile: "dist/webview/reader.css", ...withFonts },
   { entryPoints: ["src/webview/pages/simulation/lab.css"], outfile: "dist/webview/lab.css", ...withFonts },
   { entryPoints: ["src/webview/session/ask/ask.css"], outfile: "dist/webview/ask.css" },
+  { entryPoints: ["src/webview/session/ask/ask-tab.css"], outfile: "dist/webview/ask-tab.css" },
   { entryPoints: ["src/webview/site/site.css"], outfile: "dist/webview/site.css", plugins: [themesPlugin] },
   // These read a PDF without showing it.
   {

@@ -116,7 +116,7 @@ export function offerText({ offers, description }: SimulationParts): readonly st
   const [first] = offers;
   if (!first) return [];
   const others = offers.slice(description ? 1 : 0);
-  const list = others.map(({ lab, topics }) => `${lab} — ${topics}`).join("\n");
+  const list = others.map(({ lab, topics }) => (topics ? `${lab} — ${topics}` : lab)).join("\n");
   const choosing = `To use one of ${description ? "these other" : "these"} simulations, reply with nothing but "Simulation: ID", and it will be described to you.`;
   return [
     whenToDirect,

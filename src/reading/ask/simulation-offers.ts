@@ -1,5 +1,4 @@
 // Chooses the simulations in which an answer may direct a run: the paper's, and those of the protocols that it builds on.
-import { uniqueBy } from "../../base/maps";
 import { foldedWords } from "../../base/text";
 import type { FoundIdea } from "../ideas/find-ideas";
 
@@ -62,13 +61,14 @@ export function offerSimulations(
   ];
   return [...new Set(ranked)].slice(0, offersMax).map((lab, rank) => {
     const ownIdeas = ideas.filter((idea) => idea.lab === lab);
-    const topics = uniqueBy([...ownIdeas, ...uses.filter((use) => use.lab === lab)], ({ title }) => title).slice(0, 3);
+    const sightings = [...ownIdeas, ...uses.filter((use) => use.lab === lab)];
+    const topics = [...new Set(sightings.flatMap(({ title }) => title || []))].slice(0, 3);
     const isLikely = [...named, ...ideas.filter(({ isCentral }) => isCentral)].some((idea) => idea.lab === lab);
     return {
       lab,
-      topics: topics.map(({ title }) => title).join("; "),
+      topics: topics.join("; "),
       // A simulation that the reader has opened by itself is not being offered in place of any other.
-      isPlain: !own.includes(lab) && topics.length > 0,
+      isPlain: !own.includes(lab) && sightings.length > 0,
       isDescribed: rank === 0 && (lab === onScreen || used.includes(lab) || isLikely),
     };
   });

@@ -108,6 +108,10 @@ export function withAnswer(body: string, saved: SavedAnswer, index = turnsIn(bod
   return `${body.slice(0, end).trimEnd()}\n\n${answer}${body.slice(end)}`;
 }
 
-/** `question` is one line, and `run` a `lab` fence. */
-export const withFollowUp = (body: string, question: string, run?: string): string =>
-  `${body.trimEnd()}\n\n**Follow-up:** ${question}${run === undefined ? "" : `\n\n${run}`}`;
+/** `question` is one line. */
+export const withFollowUp = (body: string, question: string): string =>
+  `${body.trimEnd()}\n\n**Follow-up:** ${question}`;
+
+/** Adds a follow-up or, to an empty note, its first question. `run` is the `lab` fence of the run that it is about. */
+export const withQuestion = (body: string, question: string, run: string | undefined): string =>
+  (body === "" ? question : withFollowUp(body, question)) + (run === undefined ? "" : `\n\n${run}`);

@@ -3,6 +3,7 @@
 import * as vscode from "vscode";
 import type { LabDescription } from "../../../labs/descriptions";
 import { labHostContract, labPageContract } from "../../../wire/lab";
+import { languageModelContract, languageModelPageContract } from "../../../wire/language-model";
 import type { UserLabCode } from "../../../wire/user-lab-code";
 import type { RpcResult } from "../../../wire/rpc";
 import { type LabTarget, namesOnlyLab } from "../../../wire/run";
@@ -11,6 +12,7 @@ import { PageConnection } from "../../platform/page-connection";
 import { type PanelResources, readPrerendered } from "../../platform/panel-resources";
 import { showMessageInPanel } from "../../platform/message-panel";
 import type { UserLabProblem } from "../../library/simulations/user-lab-diagnostics";
+import { LanguageModels } from "../paper/language-models";
 import { RealProgramRunner } from "./real-programs";
 import { isWorkspaceLab, type LabHandlerDependencies, labHandlers } from "./lab-handlers";
 import type { CoreServices } from "../../library/core";
@@ -27,8 +29,11 @@ export interface LabPanelStart {
   readonly file?: LabTarget;
 }
 
+const serves = { ...labHostContract, ...languageModelContract };
+const calls = { ...labPageContract, ...languageModelPageContract };
+
 export class LabPanel {
-  readonly #link: PageConnection<typeof labHostContract, typeof labPageContract>;
+  readonly #link: PageConnection<typeof serves, typeof calls>;
   readonly #resources: PanelResources;
   readonly #userLabs: CoreServices["userLabs"];
   /** What the page opens once it is ready; empty if the page restores its own state. */
@@ -44,11 +49,16 @@ export class LabPanel {
     const { progress, resources } = dependencies;
     const log = (line: string): void => dependencies.log.warn(`Lab ${lab.id}: ${line}`);
     const programs = new RealProgramRunner();
-    panel.onDidDispose(() => programs.close());
+    const models = new LanguageModels(dependencies.context.globalState, { link: () => this.#link });
+    panel.onDidDispose(() => {
+      programs.close();
+      models.dispose();
+    });
     this.#link = new PageConnection(panel, {
-      serves: labHostContract,
-      calls: labPageContract,
+      serves,
+      calls,
       handlers: {
+        ...models.handlers(),
         ...labHandlers(lab, { panel, programs, hasWorkspaceCode: () => isWorkspaceLab(lab) }, dependencies),
         ready: ({ kept }) => this.#ready(kept, dependencies),
         // The editor itself restores panels for saved-run files.

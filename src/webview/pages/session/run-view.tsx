@@ -32,7 +32,7 @@ export type UserLabEvent =
 
 export interface RunProps {
   readonly run: PaneRun;
-  readonly session: Pick<SessionActions, "call" | "editor" | "pane" | "updateProgress">;
+  readonly session: Pick<SessionActions, "call" | "editor" | "pane" | "updateProgress" | "askAboutRun">;
   readonly progress: PathProgress;
   readonly userLabEvents: ReadableStore<UserLabEvent | undefined>;
   /** Whether the guide is the part on screen, so that the run may write into its entry. */
@@ -115,7 +115,7 @@ function Run(props: RunProps): JSX.Element {
       </div>
       <div class="simulation-body" ref={body}>
         <PaneOptions.Provider value={props.isPublic ? [] : [{ title: addToTalkLabel, choose: addRun }]}>
-          <SimulationPage {...page} inPane={{ observe, guesses, ...(showCited && { openPaper: showCited }) }} />
+          <SimulationPage {...page} ask={props.isPublic ? undefined : session.askAboutRun} inPane={{ observe, guesses, ...(showCited && { openPaper: showCited }) }} />
         </PaneOptions.Provider>
       </div>
     </>

@@ -30,14 +30,39 @@ interface EditorServices {
 
 type Connection = HostConnection<typeof labCoreContract, typeof labEditorContract>;
 
-export const tabHost = ({ call, editor, savedState, saveState }: Connection): SimulationHost => ({
+/** What a tab keeps when it is hidden or reloaded: its run, and the questions that have been asked in it. */
+export class TabState {
+  run: SavedLab | undefined;
+  /** In the form of a note. They stay in the tab, and are not part of the host's copy of the run. */
+  questions: string;
+
+  constructor(readonly connection: Connection) {
+    const { savedState } = connection;
+    const { questions } = (savedState ?? {}) as { readonly questions?: unknown };
+    this.run = savedLabSchema.safeParse(savedState).data;
+    this.questions = typeof questions === "string" ? questions : "";
+  }
+
+  readonly keepQuestions = (questions: string): void => {
+    this.questions = questions;
+    if (this.run) this.keepRun(this.run);
+  };
+
+  keepRun(run: SavedLab): void {
+    const { questions } = this;
+    this.run = run;
+    this.connection.saveState({ ...run, ...(questions && { questions }) });
+  }
+}
+
+export const tabHost = ({ call, editor }: Connection, tab: TabState): SimulationHost => ({
   load: async () => {
-    const own = savedLabSchema.safeParse(savedState).data;
+    const own = tab.run;
     const { saved, target } = await call("ready", { kept: own ? (own.keptAt ?? 0) : null });
     return { saved: saved ?? own, target: target ?? undefined };
   },
   save: (run) => {
-    saveState(run);
+    tab.keepRun(run);
     return call("place", run);
   },
   links: async () => {

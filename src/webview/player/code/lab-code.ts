@@ -140,19 +140,22 @@ export async function loadWorkHandler(id: string): Promise<WorkHandler<never, un
   return workHandlerFor(await loadLab(id));
 }
 
-/** Returns the source of the simulation's worker. */
-export async function loadWorkerSource(id: string): Promise<string> {
+/**
+ * Returns the source of the simulation's worker. For a protocol, `serve` may give the source of a function that takes
+ * the `Lab` and serves other requests than the usual ones.
+ */
+export async function loadWorkerSource(id: string, serve?: string): Promise<string> {
   const code = userLabCode.get(id);
   if (code) {
     const { default: shared } = await importWithRetry<EngineFile>("engine.js");
-    return workerScript(code, String(shared), "serveUserLab");
+    return workerScript(code, String(shared), "serveUserLab", serve);
   }
   if (studyIds.includes(id)) {
     const study = await studyFile(id);
     return `const exported = (${study.default})(); exported.serveStudy(exported.default);`;
   }
   const [shared, lab] = await protocolFiles(id);
-  return `const engine = (${shared.default})(); engine.serveLab(engine.runBundle(${lab.default}));`;
+  return `const engine = (${shared.default})(); ${serve ?? "engine.serveLab"}(engine.runBundle(${lab.default}));`;
 }
 
 const studyFile = (id: string): Promise<StudyFile> => importWithRetry(`labs/${id}.js`);

@@ -3,6 +3,7 @@ export { prepareRelated as prepare } from "../related/related";
 export { AnswerPane, type AnswerProps } from "./answer-pane";
 export { writeCommentary } from "./commentary";
 export { CommentaryView } from "./commentary-view";
-export { openQuestion } from "./question";
+export { askAboutRun, openQuestion } from "./question";
 export { writeSimulation } from "./simulation";
 export { SimulationView } from "./simulation-view";
+export { askInTab } from "./tab-answer";

@@ -8,8 +8,9 @@ import { blankQuestionAt } from "../../notes/note-drafts";
 import { type NoteLocation, onPage } from "../../notes/note-location";
 import type { PaperController } from "../../pdf/paper-controller";
 import { useStore } from "../../platform/store";
-import { Button, IconButton } from "../../ui/button";
+import { IconButton } from "../../ui/button";
 import { followUpKey, type PathHost } from "../step-props";
+import { QuestionField } from "./question-field";
 import { useSelectedPassage } from "./use-selected-passage";
 
 interface Props {
@@ -20,6 +21,8 @@ interface Props {
   readonly note?: string | undefined;
   /** Set below an answer. */
   readonly followUp?: ((question: string) => void) | undefined;
+  /** Completes "Ask …" for `followUp`. */
+  readonly subject?: string;
   /** Set while a reply is arriving. */
   readonly stop?: (() => void) | undefined;
 }
@@ -38,7 +41,7 @@ function askInPaper(host: PathHost, paper: PaperController, location: NoteLocati
 export const focusQuestionBox = (): void =>
   void requestAnimationFrame(() => document.querySelector<HTMLElement>(".question-box > input")?.focus());
 
-export function QuestionBox({ host, paper, note, followUp, stop }: Props): JSX.Element {
+export function QuestionBox({ host, paper, note, followUp, subject = "", stop }: Props): JSX.Element {
   const { drafts } = host;
   useStore(drafts);
   const draft = { type: "question", key: followUpKey(note ?? paper?.host.reading) } as const;
@@ -59,7 +62,6 @@ export function QuestionBox({ host, paper, note, followUp, stop }: Props): JSX.E
     field.current?.focus();
     act();
   };
-  const subject = passage ? "about the selection" : followUp ? "a follow-up" : "about this paper";
   return (
     <div class="question-box" ref={root}>
       {passage && (
@@ -68,18 +70,12 @@ export function QuestionBox({ host, paper, note, followUp, stop }: Props): JSX.E
           <IconButton name="Leave out the selection" icon="close" press={thenFocus(forgetPassage)} />
         </span>
       )}
-      <input
-        type="text"
-        ref={field}
-        enterKeyHint="send"
-        aria-label={`Ask ${subject}`}
-        placeholder={passage ? `Your question, or Enter for “${blankQuestion}”` : `Ask ${subject}…`}
-        value={typed}
+      <QuestionField
+        {...{ field, typed, setTyped, submit, stop }}
+        subject={passage ? "about the selection" : followUp ? subject : "about this paper"}
+        placeholder={passage && `Your question, or Enter for “${blankQuestion}”`}
         onFocus={() => host.asking(paper?.host.reading).prepare()}
-        onInput={({ currentTarget }) => setTyped(currentTarget.value)}
-        onKeyDown={({ key }) => key === "Enter" && !stop && submit()}
       />
-      {(stop ?? typed !== "") && <Button onClick={thenFocus(stop ?? submit)}>{stop ? "Stop" : "Ask"}</Button>}
     </div>
   );
 }

@@ -85,7 +85,7 @@ export class QuestionNote {
     const { target, citation } = saved ?? this.#note;
     const copy = {
       id: this.id,
-      kind: "note",
+      kind: saved ? "note" : this.#note.kind,
       done: false,
       body,
       target,

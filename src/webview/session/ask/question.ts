@@ -8,29 +8,56 @@ import { isRefusal } from "../../../reading/ask/failures";
 import { readSavedReply } from "../../../reading/ask/saved-reply";
 import type { Crop, Prepared } from "../../../reading/ask/task";
 import { findTurn, markTurn } from "../../../reading/ask/turn-mark";
-import { blankQuestion, lastTurnIn, literalText, turnsIn, withFollowUp } from "../../../reading/model/asked-question";
+import { blankQuestion, lastTurnIn, literalText, turnsIn, withQuestion } from "../../../reading/model/asked-question";
+import { castsFor } from "../../../reading/model/scene";
 import { itemNamed } from "../../../reading/papers/mentions";
 import { floatsCitedIn } from "../../../reading/papers/reference";
 import type { Path } from "../../../reading/path/path";
 import { hasPrivateMarks, isPrivateNote } from "../../../reading/publishing/privacy";
+import { blankQuestionAt } from "../../notes/note-drafts";
+import { onPage } from "../../notes/note-location";
 import type { PaneQuestion } from "../../pane/state";
 import { watch } from "../../platform/store";
+import type { AskedRun } from "../../player/asked-run";
+import { loadLab, loadWorkerSource } from "../../player/code/lab-code";
 import { findRelated } from "../related/related";
 import type { PathHost } from "../step-props";
 import { type AnswerSource, loadSource, passageOf, readingOf, remarkOn, sectionOf } from "./answer-source";
+import type { Thread } from "./answer-view";
+import { Simulator } from "./consult-simulator";
 import { Conversation } from "./conversation";
 import type { MapStore } from "./conversations";
 import { drawCrops } from "./crops";
+import { directorInWorker, type LabLoader } from "./director-in-worker";
 import { QuestionNote } from "./question-note";
+import { askedFence, subjectFence } from "./run-fence";
 
 const cropsMax = 4;
+
+export const pageLabs: LabLoader = { loadLab, loadWorkerSource };
+
+/** Opens the pane with a run and an empty box. `reading` is the paper on screen, to whose page the note then belongs. */
+export async function askAboutRun(
+  host: PathHost,
+  reading: string | undefined,
+  { target, vocabulary }: Omit<AskedRun, "lab">,
+): Promise<void> {
+  const lab = await loadLab(target.lab);
+  if (lab.kind === "study") return;
+  const paper = host.papers.loads.state.get(reading ?? "")?.paper;
+  const onPaper = paper?.state.content && blankQuestionAt(onPage(paper.viewer.view.page), paper.notes.service.locator);
+  const note = { ...(onPaper ?? blankQuestionAt({ kind: "session" }, host.notes.locator)), kind: "question", body: "" } as const;
+  const resumes = host.pane.showsRun;
+  host.pane.setRunAside();
+  host.ask({ note, paper: onPaper && reading, sends: false, run: askedFence(lab, target, vocabulary), resumes });
+}
 
 /** Makes a question's conversation the pane's, and sends the question if the reader has asked for that. */
 export function openQuestion(
   questions: MapStore<Question>,
   host: PathHost,
   path: Path,
-  { note, paper, sends }: PaneQuestion,
+  { note, paper, sends, run }: PaneQuestion,
 ): void {
   // The answers to a shared question are in a copy, which has a card of its own.
   let question: Question | undefined;
@@ -41,19 +68,20 @@ export function openQuestion(
       questions.dispatch([id]);
     }
   const service = host.papers.loads.state.get(paper ?? "")?.paper?.notes.service ?? host.notes;
-  question ??= new Question(new QuestionNote(service, note), host, path);
+  question ??= new Question(new QuestionNote(service, note), host, path, run);
   questions.dispatch([note.id, question]);
   // An unfinished answer is replaced only on request.
   if (sends && !lastTurnIn(question.note.current.body).answer) question.ask();
 }
 
-export class Question {
+export class Question implements Thread {
   readonly conversation: Conversation<AnswerProgress, AnswerChange>;
   readonly reading: string | undefined;
   /** What the latest request drew on. A PDF may have been attached since the pane opened. */
   latestSource: AnswerSource | undefined;
   /** Stops following the note. */
   readonly dispose: () => void;
+  readonly #simulator = new Simulator(directorInWorker(pageLabs));
   /** The note's first question when the reader last asked or reviewed it, and the text that they chose to send. */
   #approved: { readonly written: string; readonly sent: string } | undefined;
 
@@ -61,6 +89,7 @@ export class Question {
     readonly note: QuestionNote,
     readonly host: PathHost,
     readonly path: Path,
+    public nextRun: string | undefined,
   ) {
     this.reading = readingOf(note.current, path, host);
     this.conversation = new Conversation(host, {
@@ -74,6 +103,14 @@ export class Question {
       () => JSON.stringify([note.isDeleted, note.current.body, note.current.coveredBy]),
       () => this.conversation.dispatch({ kind: note.isDeleted ? "close" : "subjectChanged" }),
     );
+  }
+
+  get body(): string {
+    return this.note.current.body;
+  }
+
+  get isOwn(): boolean {
+    return this.note.isOwn;
   }
 
   source(): Promise<AnswerSource> {
@@ -117,9 +154,11 @@ export class Question {
   }
 
   /** Saves the question before it is sent, so that a failure cannot lose it. */
-  followUp(question: string): void {
+  followUp(question: string, run?: string): void {
     this.conversation.dispatch({ kind: "close" });
-    this.note.write(withFollowUp(this.note.current.body, collapseWhitespace(question)), "asking a follow-up");
+    const { body } = this;
+    this.nextRun = undefined;
+    this.note.write(withQuestion(body, collapseWhitespace(question), run), body === "" ? "asking a question" : "asking a follow-up");
     this.ask();
   }
 
@@ -149,7 +188,15 @@ export class Question {
     ]);
     this.latestSource = source;
     const { title, consentKey, pdf, page, find } = source;
-    const menu = source.menu.filter(({ description }) => !verdict?.ownRules?.includes(description));
+    const fence = subjectFence(turns, index);
+    const { simulations, direction } = await this.#simulator.consult(
+      { fence, offers: (lab) => source.simulations(question, lab), casts: castsFor(this.path, this.reading) },
+      progress,
+    );
+    // A rule's picture would replace the run in question, which a script can continue without the rule.
+    const menu = source.menu.filter(
+      ({ kind, description }) => !verdict?.ownRules?.includes(description) && (fence === undefined || kind !== "rule"),
+    );
     const earlier = turns
       .slice(0, index)
       .flatMap(({ question: before, answer: saved }) =>
@@ -171,7 +218,7 @@ export class Question {
         const found = find(words);
         return found && { page: pdf.labels.labelOf(found.page), words: found.words };
       });
-    return answerTask({ consentKey, parts, cite }, { ...progress, turn: markTurn(note.body, index) });
+    return answerTask({ consentKey, parts, cite, simulations }, { ...progress, ...direction, turn: markTurn(note.body, index) });
   }
 
   /** Returns the area or the formulas that the note is on, and the figures that the texts name. */

@@ -24,16 +24,19 @@ export function writeFence(run: SavedRun, caption: string, casts: Casts): string
 }
 
 /** Returns the fence for a question about a run, which then ends at the step on screen. */
-export function askedFence(lab: Lab, target: LabTarget): string {
+export function askedFence(lab: Lab, target: LabTarget, vocabulary?: string): string {
   const { scenario, setup, recording } = replayRun(lab, target);
   const step = Math.min(target.step ?? recording.length, recording.length);
   const { from = step, moves = [] } = target.turn ?? {};
   const turn = from < step ? { from, moves: moves.filter(([, after]) => after <= step) } : undefined;
   const run = shortRun({ lab, scenario, setup, recording: recording.fork(step), step, turn });
-  return writeFence(run, stepCaption(lab, step), target.casts ?? {});
+  // A vocabulary is stored as the names that it gives.
+  const { words, prose } = lab.vocabularies.slice(1).find(({ id }) => id === vocabulary) ?? {};
+  const names = { ...target.casts?.[lab.id], ...prose, ...words };
+  return writeFence(run, lab.title, { ...target.casts, ...(Object.keys(names).length > 0 && { [lab.id]: names }) });
 }
 
-export const stepCaption = ({ title }: Lab, step: number): string => `${title}, at step ${step}`;
+export const fenceAtStep = (fence: string, step: number): string => fence.replace(/^at: .*$/m, `at: ${step}`);
 
 export interface CaptionedRun {
   readonly target: LabTarget;

@@ -14,7 +14,7 @@ import {
   turnsIn,
   withAnswer,
   withFollowUp,
-  withoutAnswers,
+  withoutAnswers, withQuestion,
 } from "../../../../src/reading/model/asked-question";
 import { type Director, Simulator } from "../../../../src/webview/session/ask/consult-simulator";
 import { askedFence, readFence, subjectFence } from "../../../../src/webview/session/ask/run-fence";
@@ -161,7 +161,7 @@ describe("a question about the run on screen", () => {
 
   it("keeps each question's run apart from its words and its answer", () => {
     const answer = { model: "Oracle", text: "Because." };
-    const thread = withAnswer(withFollowUp(withAnswer(body, answer), "And here?", fence), answer);
+    const thread = withAnswer(withQuestion(withAnswer(body, answer), "And here?", fence), answer);
     expect(turnsIn(thread)).toMatchObject(
       ["Why here?", "And here?"].map((question) => ({ question, run: fence, answer })),
     );

@@ -1,0 +1,32 @@
+// Cuts the clip that plays below an answer, with a stop at each step that the answer cites.
+import type { Lab } from "../../../lab-kit/lab";
+import { replayRun } from "../../../lab-kit/runs/replay";
+import type { SavedRun } from "../../../lab-kit/runs/run";
+import { beatsOf, type Clip, clipOf } from "../../../lab-kit/story/clip";
+import type { CitedSteps } from "../../../reading/ask/step-citations";
+
+/** Of a longer run, the clip has the end and the cited steps. */
+const stepsMax = 500;
+/** A clip with more beats than this fast-forwards the stretches that the answer does not cite. */
+const toldBeatsMax = 30;
+
+export interface AnswerClip {
+  readonly clip: Clip;
+  /** The state that the run was saved in. */
+  readonly step: number;
+  /** How the run differs from the one that was saved, if its simulation has changed. */
+  readonly changes: readonly string[];
+}
+
+export function answerClip(lab: Lab, saved: SavedRun, cited: readonly CitedSteps[]): AnswerClip {
+  const { scenario, setup, recording: run, changes } = replayRun(lab, saved);
+  const step = Math.max(0, Math.min(saved.step ?? run.length, run.length));
+  // A cited step gets a beat to itself, so that the caption is about that step.
+  const states = [step, saved.turn?.from ?? 0, ...cited.flatMap(({ first, last }) => [first - 1, last - 1, last])];
+  const stops = [...new Set(states)].filter((state) => state > 0 && state <= run.length);
+  const phrases = stops.map((state) => ({ step: String(state), marks: [], state }));
+  const from = Math.min(Math.max(run.length - stepsMax, 0), ...stops);
+  const clip = clipOf({ lab, scenario, setup, run }, from, run.length, { phrases, kept: [], live: saved.turn !== undefined });
+  const inFull = { ...clip, lapses: [] };
+  return { clip: run.length <= stepsMax && beatsOf(inFull).length <= toldBeatsMax ? inFull : clip, step, changes };
+}

@@ -36,7 +36,7 @@ deliver until CONDITION      play until CONDITION      play for TIME
 
 MESSAGES is FROM > TO TYPE, with * for any node, commas for several, and the type optional: A > B,C Ping or * > C.
 CONDITION is one of:
-  NODE: WORDS      its status or one of its fields has these words, as in A: term = 2. With commas, all of them; with *, any node
+  NODE: WORDS      its status or one of its fields has these words, as in A: term = 2. With commas, all of them; with *, one node at least
   MESSAGES      such a message is sent
   told WORDS      a step's first sentence has these words
   violated      some property is violated

@@ -1,5 +1,5 @@
-// The rounds in which a model directs a run before it answers. It writes a script, our simulator plays it, and the model
-// reads what happened. It may then repair the script, write its answer, or give the run up.
+// The rounds in which a model directs a run before it answers. It writes a script, our simulator plays it, and the
+// model reads what happened. It may then repair the script, write its answer, or give the run up.
 import { fencesIn } from "./reply-parser";
 import { tagged } from "./request";
 import type { SimulationOffer } from "./simulation-offers";

@@ -1,4 +1,4 @@
-// Chooses the simulations in which an answer may direct a run: the paper's, and those of the protocols that it builds on.
+// Chooses the simulations in which an answer may direct a run: the paper's, and those of protocols that it builds on.
 import { foldedWords } from "../../base/text";
 import type { FoundIdea } from "../ideas/find-ideas";
 
@@ -74,7 +74,7 @@ export function offerSimulations(
   });
 }
 
-/** Returns the caption of a run that a model has directed. Some titles, such as "A shared register", name no protocol. */
+/** Returns the caption of a directed run. Some titles, such as "A shared register", name no protocol. */
 export function directedCaption(title: string, isPlain: boolean): string {
   if (!isPlain) return `The model’s moves, in the simulation “${title}”`;
   return `The model’s moves, in ${/^(?!An? )\S+(?: \S+)?$/.test(title) ? `plain ${title}` : `the general simulation “${title}”`}`;

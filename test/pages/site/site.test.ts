@@ -655,6 +655,20 @@ test("taking the controls leaves the text in place while the agenda is still in 
   expect(Math.abs((await opening.boundingBox())!.y - y)).toBeLessThan(60);
 });
 
+test("asking about a guide's run leaves the text as wide as it was, and describes the run for a chat", async () => {
+  const { page } = await open("sessions/spring/consensus.html", desktop);
+  await page.locator(".session-notes").waitFor({ state: "attached" });
+  const opening = page.locator(".borrowed p[data-block]").first();
+  await readAt(opening, 0.55);
+  const { width } = (await opening.boundingBox())!;
+  await page.getByRole("button", { name: "Ask about this run" }).click();
+  await page.getByRole("textbox", { name: "Ask about this run" }).fill("Who leads?");
+  await page.keyboard.press("Enter");
+  await page.getByText("the run on screen and a description of the simulations").waitFor();
+  await takePicture(page, "site-ask");
+  expect((await opening.boundingBox())!.width).toBeCloseTo(width, -1);
+});
+
 test("on a phone, the card of a run that is taken over keeps its buttons in view", async () => {
   const { page } = await open("guides/classics/raft.html", phone);
   await page.locator(".session-notes").waitFor({ state: "attached" });

@@ -36,7 +36,7 @@ const cropsMax = 4;
 
 export const pageLabs: LabLoader = { loadLab, loadWorkerSource };
 
-/** Opens the pane with a run and an empty box. `reading` is the paper on screen, to whose page the note then belongs. */
+/** Opens the pane with a run and an empty box. The note goes on the page of `reading`, if a paper is on screen. */
 export async function askAboutRun(
   host: PathHost,
   reading: string | undefined,

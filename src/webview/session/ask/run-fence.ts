@@ -54,7 +54,7 @@ export function readFence(fence: string): CaptionedRun | undefined {
   return { target: cast.kind === "run" ? cast.run : plain.run, caption: embed?.caption };
 }
 
-/** Returns the fence of the run that a question is about: the one that it was asked with, or else the latest before it. */
+/** Returns the fence of the run that a question is about: its own, or else the latest before it. */
 export const subjectFence = (turns: readonly QuestionTurn[], index: number): string | undefined =>
   turns[index]?.run ??
   turns

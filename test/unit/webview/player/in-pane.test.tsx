@@ -5,7 +5,7 @@ import { paxos } from "../../../../src/labs/index";
 import { pathNotStarted } from "../../../../src/reading/path/progress";
 import { observeRun } from "../../../../src/webview/pages/session/observe-run";
 import { paneHost } from "../../../../src/webview/pages/session/pane-host";
-import { tabHost } from "../../../../src/webview/pages/simulation/host";
+import { tabHost, TabState } from "../../../../src/webview/pages/simulation/host";
 import { Pane } from "../../../../src/webview/pane/pane";
 import { PaneView } from "../../../../src/webview/pane/pane-view";
 import type { PaneRun } from "../../../../src/webview/pane/state";
@@ -103,7 +103,7 @@ describe("the pane", () => {
     const pane = paneAtPicture();
     prepare(pane);
     pane.setLowered(isLowered);
-    const { html, names } = screenOf(<PaneView pane={pane} renderRun={() => null} embed={undefined} />);
+    const { html, names } = screenOf(<PaneView pane={pane} renderRun={() => null} ask={undefined} embed={undefined} />);
     const has = (mark: string, part: string) => (html.includes(mark) ? [part] : []);
     expect([...has("pane-title", "title"), ...names(), ...has('role="separator"', "divider")].join(", ")).toBe(parts);
   });
@@ -111,7 +111,7 @@ describe("the pane", () => {
   test("its bar switches between the text and the run", () => {
     const pane = paneAtPicture();
     const renderRun = () => null;
-    const screen = () => screenOf(<PaneView {...{ pane, renderRun }} embed={undefined} />);
+    const screen = () => screenOf(<PaneView {...{ pane, renderRun }} ask={undefined} embed={undefined} />);
     for (const [name, ...offered] of [
       ["Take the controls", "Close", "Use the whole width"],
       ["Use the whole width", "Close", "Show the text"],
@@ -198,7 +198,8 @@ describe("a run's host", () => {
     ["damaged", null, null, undefined],
   ])("in a tab of its own, prefers the later readable copy (%#)", async (savedState, later, kept, keptAt) => {
     const call = vi.fn().mockResolvedValue({ saved: later, target: null });
-    const loaded = await tabHost({ call, editor: undefined, savedState, saveState: () => {} }).load();
+    const connection = { call, editor: undefined, savedState, saveState: () => {} };
+    const loaded = await tabHost(connection, new TabState(connection)).load();
     expect([loaded.saved?.keptAt, call.mock.calls]).toEqual([keptAt, [["ready", { kept }]]]);
   });
 });

@@ -54,8 +54,9 @@ function show(reply: Reply): HTMLElement {
   const source = { pdf: { labels }, find } as unknown as AnswerSource;
   render(
     <AnswerText
-      {...{ reply, source }}
-      visit={{} as EvidenceVisit}
+      reply={reply}
+      paper={{ source, visit: {} as EvidenceVisit }}
+      showSteps={undefined}
       basis={undefined}
       isWriting={false}
       isUnfinished={false}

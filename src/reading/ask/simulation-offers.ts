@@ -1,6 +1,6 @@
 // Chooses the simulations in which an answer may direct a run: the paper's, and those of protocols that it builds on.
 import { foldedWords } from "../../base/text";
-import type { FoundIdea } from "../ideas/find-ideas";
+import type { FoundIdea, IdeaMention } from "../ideas/find-ideas";
 
 export interface SimulationOffer {
   readonly lab: string;
@@ -24,7 +24,7 @@ export interface OfferSources {
   /** The scenes of its guide and its remarks. */
   readonly scenes: readonly SimulationUse[];
   /** The ideas that its text uses, most important first. */
-  readonly ideas: readonly Pick<FoundIdea, "idea" | "isCentral">[];
+  readonly ideas: readonly (Pick<FoundIdea, "idea" | "isCentral"> & { readonly firstUse: Pick<IdeaMention, "name"> })[];
   /** A chart has no runs. */
   readonly kindOf: (lab: string) => "built-in" | "user's" | "chart";
 }
@@ -41,9 +41,10 @@ export function offerSimulations(
   const hasRuns = ({ lab }: { readonly lab: string }): boolean => kindOf(lab) !== "chart";
   const rules = sources.rules.filter(hasRuns);
   const scenes = sources.scenes.filter(hasRuns);
-  const ideas = sources.ideas
-    .flatMap(({ idea, isCentral }) => (idea.clip ? { lab: idea.clip.target.lab, title: idea.title, isCentral } : []))
-    .filter(hasRuns);
+  // A group's ideas may be private, so each goes by the paper's name for it, and offers only a built-in simulation.
+  const ideas = sources.ideas.flatMap(({ idea: { clip }, firstUse, isCentral }) =>
+    clip && kindOf(clip.target.lab) === "built-in" ? { lab: clip.target.lab, title: firstUse.name, isCentral } : [],
+  );
   const uses = [...rules, ...scenes];
   const countOf = (lab: string): number => uses.filter((use) => use.lab === lab).length;
   const used = [...new Set(uses.map(({ lab }) => lab))].toSorted((one, other) => countOf(other) - countOf(one));
@@ -76,6 +77,6 @@ export function offerSimulations(
 
 /** Returns the caption of a directed run. Some titles, such as "A shared register", name no protocol. */
 export function directedCaption(title: string, isPlain: boolean): string {
-  if (!isPlain) return `The model’s moves, in the simulation “${title}”`;
+  if (!isPlain) return `The model’s moves, in “${title}”`;
   return `The model’s moves, in ${/^(?!An? )\S+(?: \S+)?$/.test(title) ? `plain ${title}` : `the general simulation “${title}”`}`;
 }

@@ -57,12 +57,12 @@ export function answerParts(body: string): readonly RegExpExecArray[] {
   return first < 0 ? [] : parts.slice(first);
 }
 
-/** Returns the reader's own text, without the answers and the follow-ups. */
+/** Returns the reader's own text, without the answers, the follow-ups and their runs. */
 export function withoutAnswers(body: string): string {
   const start = answerParts(body)[0]?.index;
   if (start === undefined) return body;
   const below = body.slice(start).replaceAll(partPattern, "").trim();
-  return `${body.slice(0, start).trimEnd()}\n\n${below}`.trimEnd();
+  return `${splitRun(body.slice(0, start)).text.trimEnd()}\n\n${below}`.trimEnd();
 }
 
 /** Returns the question and its follow-ups, in order. Anything else that the reader has added below is not included. */

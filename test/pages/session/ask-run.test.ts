@@ -56,17 +56,16 @@ test("a question about a guide's run keeps the picture, links to its steps, and 
   ]);
   world.languageModels = [model];
   const pane = paneOf(page);
+  await wear(page, "Dark Modern");
   await readAt(page.getByText(/^The keepers/).first());
   await stageOf(page).getByRole("slider").press("End");
 
   await step("the request has the steps so far, and the picture stays", async () => {
-    await takePicture(page, "ask-run-stage");
     await page.getByRole("button", { name: "Ask about this run" }).click();
     await pane.locator(".answer-run .stage-picture").waitFor();
     await takePicture(page, "ask-run-empty");
     await page.keyboard.type("Why did Rome propose tea here?\n");
     await pane.getByText("the run on screen").waitFor();
-    await takePicture(page, "ask-run-consent");
     await press(page, "Allow for this paper");
     await pane.getByText("Our simulator computed the run").waitFor();
     expect(model.requests).toEqual([expect.stringMatching(/<run>[^]*Rome wants coffee but has to propose tea[^]*<\/run>/)]);
@@ -76,7 +75,6 @@ test("a question about a guide's run keeps the picture, links to its steps, and 
   await step("a claim winds the run to its step", async () => {
     await pane.getByRole("link", { name: /promised/ }).press("Enter");
     await showsRun(page, /step\s2(?!\d)/);
-    await takePicture(page, "ask-run-answer");
     expect(await findings(page, "answer with a run", { within: ".answer-pane" })).toEqual([]);
   });
 
@@ -96,7 +94,6 @@ test("a question about a guide's run keeps the picture, links to its steps, and 
   await step("the player takes the run over, and can be asked in turn", async () => {
     await takeControls(page);
     await simulationBeside(page).locator(".player.turn[data-step='4']").waitFor();
-    await takePicture(page, "ask-run-player");
     await page.getByRole("button", { name: "Ask about this run" }).click();
     await pane.getByRole("textbox", { name: "Ask about this run" }).waitFor();
     await press(page, "Close the answer");
@@ -111,7 +108,7 @@ test("a question about a guide's run keeps the picture, links to its steps, and 
     await page.locator(".pane-switch").click();
     await page.getByRole("button", { name: "Show the answer by Oracle" }).click();
     await showsRun(page, "The model’s moves");
-    await takePicture(page, "ask-run-reopened");
+    expect(await page.locator(".note figure.lab:visible").count()).toBe(0);
     expect(model.requests).toHaveLength(4);
   });
 });
@@ -132,8 +129,10 @@ test("a paper that builds on Paxos gets a run in plain Paxos, by copy and paste"
     ...stating({ title: "Locks", rules: [] }),
     viewport,
     prepare,
+    guides: "all",
   });
   await textIsRead(page);
+  await wear(page, "Dark Modern");
   await ask(page, "about this paper", "What if a writer in Paxos ignores the highest proposal?");
   await paste(page, script("off B3", "request Oslo tea", "deliver", "request Rome coffee", "deliver"));
   await paneOf(page).getByRole("heading", { name: /The run has played/ }).waitFor();
@@ -161,8 +160,9 @@ test("a sandboxed simulation answers in its own tab, outlasts an endless script,
   await window.page.getByRole("button", { name: "Ask about this run" }).click();
   await ask(window.page, "about this run", "Can B count too?");
   await press(window.page, "Allow for this paper");
-  await showsRun(window.page, "The model’s moves, in the simulation “Counters”");
+  await showsRun(window.page, "The model’s moves, in “Counters”");
   expect(model.requests[1]).toMatch(/<simulator>\n[^]*(?:took too long|does not end)/);
+  await wear(window.page, "Dark Modern");
   await takePicture(window.page, "ask-run-tab");
   await window.reload();
   await window.page.getByRole("button", { name: "Ask about this run" }).click();

@@ -1,5 +1,6 @@
 // Cuts the clip that plays below an answer, with a stop at each step that the answer cites.
 import type { Lab } from "../../../lab-kit/lab";
+import { moveLabel, moveOf } from "../../../lab-kit/moves/moves";
 import { replayRun } from "../../../lab-kit/runs/replay";
 import type { SavedRun } from "../../../lab-kit/runs/run";
 import { beatsOf, type Clip, clipOf } from "../../../lab-kit/story/clip";
@@ -16,6 +17,16 @@ export interface AnswerClip {
   readonly step: number;
   /** How the run differs from the one that was saved, if its simulation has changed. */
   readonly changes: readonly string[];
+}
+
+/** A partition takes a step for each link, and its beat's usual caption would name only one of them. */
+export function partitionCaption(clip: Clip, state: number): string | undefined {
+  const { from = state } = beatsOf(clip).find(({ to }) => to === state) ?? {};
+  const actions = clip.run.steps.slice(from, state).map(({ action }) => action);
+  const isPartition = actions.length > 1 && actions.every(({ type }) => type === actions[0]?.type && /^(?:cut|heal)$/.test(type));
+  const at = { ...clip, cursor: from };
+  const move = isPartition ? moveOf(at, actions) : undefined;
+  return move && `${moveLabel(at, move)}.`;
 }
 
 export function answerClip(lab: Lab, saved: SavedRun, cited: readonly CitedSteps[]): AnswerClip {

@@ -101,7 +101,10 @@ export function AnswerView(props: Props): JSX.Element {
   const directed = answer && splitRun(answer.text).run;
   const fence = directed ?? (saved?.picture === undefined ? asked : undefined);
   const [playback, setPlayback] = useState<ClipPlayback>();
-  const showSteps = ({ last }: CitedSteps): void => playback?.windTo(last);
+  const showSteps = ({ last }: CitedSteps): void => {
+    root.current?.querySelector(":scope > .answer-run")?.scrollIntoView({ block: "nearest" });
+    playback?.windTo(last);
+  };
   const followUp = (question: string): void => {
     const { state: step = 0, isPlaying = true } = playback?.status.state ?? {};
     // A run that is playing has no step that the reader could mean by "here".

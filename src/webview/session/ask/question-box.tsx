@@ -34,7 +34,8 @@ function askInPaper(host: PathHost, paper: PaperController, location: NoteLocati
   const note = text === "" ? blank : ({ ...blank, kind: "question", body: text, audience: "personal" } as const);
   const { created: _created, modified: _modified, ...added } = note;
   if (text !== "") void service.submit({ kind: "add", note: added });
-  host.ask({ note, paper: paper.host.reading, sends: true });
+  const pictured = location.kind === "page" ? host.pane.picturedRun : undefined;
+  host.ask({ note, paper: paper.host.reading, sends: true, pictured });
 }
 
 /** Waits for a frame, because a menu returns the focus to its button as it closes. */

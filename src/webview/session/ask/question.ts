@@ -14,6 +14,7 @@ import { itemNamed } from "../../../reading/papers/mentions";
 import { floatsCitedIn } from "../../../reading/papers/reference";
 import type { Path } from "../../../reading/path/path";
 import { hasPrivateMarks, isPrivateNote } from "../../../reading/publishing/privacy";
+import { ignoring } from "../../../wire/failures";
 import { blankQuestionAt } from "../../notes/note-drafts";
 import { onPage } from "../../notes/note-location";
 import type { PaneQuestion } from "../../pane/state";
@@ -30,7 +31,7 @@ import type { MapStore } from "./conversations";
 import { drawCrops } from "./crops";
 import { directorInWorker, type LabLoader } from "./director-in-worker";
 import { QuestionNote } from "./question-note";
-import { askedFence, subjectFence } from "./run-fence";
+import { askedFence, namesRun, subjectFence } from "./run-fence";
 
 const cropsMax = 4;
 
@@ -57,7 +58,7 @@ export function openQuestion(
   questions: MapStore<Question>,
   host: PathHost,
   path: Path,
-  { note, paper, sends, run }: PaneQuestion,
+  { note, paper, sends, run, pictured }: PaneQuestion,
 ): void {
   // The answers to a shared question are in a copy, which has a card of its own.
   let question: Question | undefined;
@@ -71,7 +72,9 @@ export function openQuestion(
   question ??= new Question(new QuestionNote(service, note), host, path, run);
   questions.dispatch([note.id, question]);
   // An unfinished answer is replaced only on request.
-  if (sends && !lastTurnIn(question.note.current.body).answer) question.ask();
+  if (!sends || lastTurnIn(question.body).answer) return;
+  if (pictured) void question.askBeside(pictured);
+  else question.ask();
 }
 
 export class Question implements Thread {
@@ -133,6 +136,16 @@ export class Question implements Thread {
     const [{ question, answer }] = turnsIn(body);
     if (!answer) this.#approved = { written: question, sent: question };
     this.conversation.dispatch({ kind: "ask", progress: { turn: markTurn(body, index) } });
+  }
+
+  /** Asks the first question, about the run beside the paper if it names that. */
+  async askBeside({ target, vocabulary }: Omit<AskedRun, "lab">): Promise<void> {
+    const lab = await loadLab(target.lab).catch(ignoring("the question is then about the paper"));
+    if (lab && lab.kind !== "study") {
+      const fence = askedFence(lab, target, vocabulary);
+      if (namesRun(this.body, lab, fence)) this.note.write(withQuestion("", this.body, fence), "asking about a run");
+    }
+    this.ask();
   }
 
   /** Goes on with the text that the reader has reviewed. */

@@ -4,6 +4,7 @@ import type { Lab } from "../../../lab-kit/lab";
 import { replayRun } from "../../../lab-kit/runs/replay";
 import type { SavedRun } from "../../../lab-kit/runs/run";
 import { shortRun } from "../../../lab-kit/runs/write-run";
+import { withCast } from "../../../lab-kit/story/cast";
 import { readEmbed } from "../../../reading/markdown/lab-embed";
 import { type QuestionTurn, splitRun } from "../../../reading/model/asked-question";
 import { Problems } from "../../../reading/model/problem";
@@ -34,6 +35,15 @@ export function askedFence(lab: Lab, target: LabTarget, vocabulary?: string): st
   const { words, prose } = lab.vocabularies.slice(1).find(({ id }) => id === vocabulary) ?? {};
   const names = { ...target.casts?.[lab.id], ...prose, ...words };
   return writeFence(run, lab.title, { ...target.casts, ...(Object.keys(names).length > 0 && { [lab.id]: names }) });
+}
+
+/** Returns whether a question names a run, or one of its nodes as they are shown. "A" and "I" are words too. */
+export function namesRun(question: string, lab: Lab, fence: string): boolean {
+  const target = readFence(fence)?.target ?? { lab: lab.id };
+  const { presenter } = withCast(lab, target.casts ?? {});
+  const words = new Set(question.replace(/^A\b/, "").split(/[^\p{L}\p{N}]+/u));
+  const names = replayRun(lab, target).recording.model.nodes.map((node) => presenter.word(node));
+  return /\b(?:this|the) (?:run|picture|animation|simulation)\b/i.test(question) || names.some((name) => name !== "I" && words.has(name));
 }
 
 export const fenceAtStep = (fence: string, step: number): string => fence.replace(/^at: .*$/m, `at: ${step}`);

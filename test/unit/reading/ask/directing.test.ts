@@ -17,14 +17,14 @@ import {
   withoutAnswers, withQuestion,
 } from "../../../../src/reading/model/asked-question";
 import { type Director, Simulator } from "../../../../src/webview/session/ask/consult-simulator";
-import { askedFence, readFence, subjectFence } from "../../../../src/webview/session/ask/run-fence";
+import { askedFence, namesRun, readFence, subjectFence } from "../../../../src/webview/session/ask/run-fence";
 import { shippedIdeas } from "../ideas/shipped-ideas";
 
 const director: Director = async (lab, request) => direct(findLab(lab)!, request, () => {});
 const shared = new Simulator(director);
 
 const using = (...ids: readonly string[]): OfferSources["ideas"] =>
-  ids.map((id, rank) => ({ idea: shippedIdeas.ideas.find((idea) => idea.id === id)!, isCentral: rank === 0 }));
+  ids.map((id, rank) => ({ idea: shippedIdeas.ideas.find((idea) => idea.id === id)!, firstUse: { name: id }, isCentral: rank === 0 }));
 const nothing: OfferSources = { rules: [], scenes: [], ideas: [], kindOf: () => "built-in" };
 const onPaxos: OfferSources = { ...nothing, ideas: using("paxos", "two-phase-commit") };
 
@@ -159,13 +159,19 @@ describe("a question about the run on screen", () => {
     expect(requests[0]).toMatch(/^6\. .*Lima crashes/m);
   });
 
+  it("is recognised beside a paper by the names that the picture shows", () => {
+    const cast = askedFence(paxos, { lab: "paxos", step: 1, casts: { paxos: { Oslo: "Ann" } } });
+    const questions = ["Why does Rome's vote count?", "Is Ann right?", "Explain this run", "A quorum is what?"];
+    expect(questions.map((question) => namesRun(question, paxos, cast))).toEqual([true, true, true, false]);
+  });
+
   it("keeps each question's run apart from its words and its answer", () => {
     const answer = { model: "Oracle", text: "Because." };
     const thread = withAnswer(withQuestion(withAnswer(body, answer), "And here?", fence), answer);
     expect(turnsIn(thread)).toMatchObject(
       ["Why here?", "And here?"].map((question) => ({ question, run: fence, answer })),
     );
-    expect(withoutAnswers(thread)).toBe(body);
+    expect(withoutAnswers(thread)).toBe("Why here?");
   });
 });
 

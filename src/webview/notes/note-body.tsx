@@ -9,7 +9,11 @@ export function NoteBody({ html }: { readonly html: string }): JSX.Element {
   useEffect(() => {
     loadLocalImages(element.current);
     // A card leaves its answers, and the runs that they are about, to the pane.
-    const stills = element.current ? findStills(element.current).filter((still) => !still.closest(".model-answer, figure:has(+ blockquote.model-answer)")) : [];
+    const stills = element.current
+      ? findStills(element.current).filter(
+          (still) => !still.closest(".model-answer, figure:has(+ blockquote.model-answer)"),
+        )
+      : [];
     for (const still of stills) drawStill(still);
     return () => stills.forEach((still) => render(null, still));
   }, [html]);

@@ -68,7 +68,9 @@ test("a question about a guide's run keeps the picture, links to its steps, and 
     await pane.getByText("the run on screen").waitFor();
     await press(page, "Allow for this paper");
     await pane.getByText("Our simulator computed the run").waitFor();
-    expect(model.requests).toEqual([expect.stringMatching(/<run>[^]*Rome wants coffee but has to propose tea[^]*<\/run>/)]);
+    expect(model.requests).toEqual([
+      expect.stringMatching(/<run>[^]*Rome wants coffee but has to propose tea[^]*<\/run>/),
+    ]);
     expect(model.requests[0]).not.toContain("keepers");
   });
 
@@ -121,10 +123,12 @@ const paste = (page: Page, text: string) =>
   }, text);
 
 test("a paper that builds on Paxos gets a run in plain Paxos, by copy and paste", async () => {
-  const onPaxos = JSON.parse(JSON.stringify(island).replaceAll(
-    /before the tide turns|unless the epoch has advanced|after three consecutive heartbeats/g,
-    "using Paxos, a protocol in which each server, client and node sends a message to every replica",
-  ));
+  const onPaxos = JSON.parse(
+    JSON.stringify(island).replaceAll(
+      /before the tide turns|unless the epoch has advanced|after three consecutive heartbeats/g,
+      "with Paxos, so that each server, client and node sends a message to every replica",
+    ),
+  );
   const { page } = await openPaper(makePdf(setPaper(onPaxos as typeof island, journal)), {
     ...stating({ title: "Locks", rules: [] }),
     viewport,
@@ -135,7 +139,9 @@ test("a paper that builds on Paxos gets a run in plain Paxos, by copy and paste"
   await wear(page, "Dark Modern");
   await ask(page, "about this paper", "What if a writer in Paxos ignores the highest proposal?");
   await paste(page, script("off B3", "request Oslo tea", "deliver", "request Rome coffee", "deliver"));
-  await paneOf(page).getByRole("heading", { name: /The run has played/ }).waitFor();
+  await paneOf(page)
+    .getByRole("heading", { name: /The run has played/ })
+    .waitFor();
   await takePicture(page, "ask-run-chat");
   await paste(page, "Two values are chosen, although tea was first {{step 1}}.");
   await showsRun(page, "in plain Paxos");
@@ -152,11 +158,16 @@ export default protocol({
 });`;
 
 test("a sandboxed simulation answers in its own tab, outlasts an endless script, and keeps the answer", async () => {
-  const { window } = await openWorkspace({ "labs/counters.lab.ts": withDraftMark(spinning) }, { guides: "none", viewport });
+  const { window } = await openWorkspace(
+    { "labs/counters.lab.ts": withDraftMark(spinning) },
+    { guides: "none", viewport },
+  );
   const count = "request B count";
   const model = scriptedModel([script(count, count, count, count), script(count), "B counts {{step 1}}."]);
   world.languageModels = [model];
-  await window.act(({ labs }) => labs.open({ lab: "counters", scenario: "twice", step: 2 }, { source: { kind: "tab" } }));
+  await window.act(({ labs }) =>
+    labs.open({ lab: "counters", scenario: "twice", step: 2 }, { source: { kind: "tab" } }),
+  );
   await window.page.getByRole("button", { name: "Ask about this run" }).click();
   await ask(window.page, "about this run", "Can B count too?");
   await press(window.page, "Allow for this paper");

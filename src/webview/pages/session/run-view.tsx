@@ -115,7 +115,11 @@ function Run(props: RunProps): JSX.Element {
       </div>
       <div class="simulation-body" ref={body}>
         <PaneOptions.Provider value={props.isPublic ? [] : [{ title: addToTalkLabel, choose: addRun }]}>
-          <SimulationPage {...page} ask={props.isPublic ? undefined : session.askAboutRun} inPane={{ observe, guesses, ...(showCited && { openPaper: showCited }) }} />
+          <SimulationPage
+            {...page}
+            ask={props.isPublic ? undefined : session.askAboutRun}
+            inPane={{ observe, guesses, ...(showCited && { openPaper: showCited }) }}
+          />
         </PaneOptions.Provider>
       </div>
     </>

@@ -23,7 +23,8 @@ export interface AnswerClip {
 export function partitionCaption(clip: Clip, state: number): string | undefined {
   const { from = state } = beatsOf(clip).find(({ to }) => to === state) ?? {};
   const actions = clip.run.steps.slice(from, state).map(({ action }) => action);
-  const isPartition = actions.length > 1 && actions.every(({ type }) => type === actions[0]?.type && /^(?:cut|heal)$/.test(type));
+  const isPartition =
+    actions.length > 1 && actions.every(({ type }) => type === actions[0]?.type && /^(?:cut|heal)$/.test(type));
   const at = { ...clip, cursor: from };
   const move = isPartition ? moveOf(at, actions) : undefined;
   return move && `${moveLabel(at, move)}.`;
@@ -37,7 +38,11 @@ export function answerClip(lab: Lab, saved: SavedRun, cited: readonly CitedSteps
   const stops = [...new Set(states)].filter((state) => state > 0 && state <= run.length);
   const phrases = stops.map((state) => ({ step: String(state), marks: [], state }));
   const from = Math.min(Math.max(run.length - stepsMax, 0), ...stops);
-  const clip = clipOf({ lab, scenario, setup, run }, from, run.length, { phrases, kept: [], live: saved.turn !== undefined });
+  const clip = clipOf({ lab, scenario, setup, run }, from, run.length, {
+    phrases,
+    kept: [],
+    live: saved.turn !== undefined,
+  });
   const inFull = { ...clip, lapses: [] };
   return { clip: run.length <= stepsMax && beatsOf(inFull).length <= toldBeatsMax ? inFull : clip, step, changes };
 }

@@ -57,7 +57,8 @@ export function AnswerText({ reply, basis, isWriting, isUnfinished, ...props }: 
 
 function whatWasChecked(reply: Reply, basis: string | undefined, source: AnswerSource | undefined): string {
   const { blocks } = reply;
-  const scope = basis === undefined || basis === withoutPaper ? "" : `The model answered ${basis}, because no more would fit. `;
+  const scope =
+    basis === undefined || basis === withoutPaper ? "" : `The model answered ${basis}, because no more would fit. `;
   if (stepsCitedIn(reply).length > 0)
     return `${scope}Our simulator computed the run. Underlined claims link to what the model cites. Its words are unchecked.`;
   if (basis === withoutPaper) return "The model did not have the PDF, so none of this was checked against the paper.";
@@ -76,14 +77,18 @@ function ClaimView({ claim: { inlines, evidence }, paper, showSteps }: Props & {
   const words = inlines.map((inline) => <InlineView {...inline} />);
   const quotations = evidence.filter((each) => citedSteps(each).length === 0);
   const found = quotations.map((quoted) => source?.find(quoted));
-  const stepLinks = evidence.flatMap(citedSteps).map((steps) => (children?: ComponentChildren) => (
-    <StepLink
-      {...{ steps, showSteps, children }}
-      isNamed={children !== undefined && wordsOf(inlines).toLowerCase().endsWith(stepsText(steps))}
-    />
-  ));
+  const stepLinks = evidence
+    .flatMap(citedSteps)
+    .map((steps) => (children?: ComponentChildren) => (
+      <StepLink
+        {...{ steps, showSteps, children }}
+        isNamed={children !== undefined && wordsOf(inlines).toLowerCase().endsWith(stepsText(steps))}
+      />
+    ));
   const sentenceLinks = found.flatMap((each) =>
-    each && paper ? (children?: ComponentChildren) => <EvidenceLink {...paper} {...{ children }} evidence={each} /> : [],
+    each && paper
+      ? (children?: ComponentChildren) => <EvidenceLink {...paper} {...{ children }} evidence={each} />
+      : [],
   );
   const [first, ...others] = [...stepLinks, ...sentenceLinks];
   // Evidence that was already missing when the answer was saved is empty, and is reported even without the PDF.

@@ -137,7 +137,10 @@ export function AnswerView(props: Props): JSX.Element {
       <header class="beside-heading">
         <h2>{model === undefined ? "Your question" : `Answer by ${model}`}</h2>
         {answer && !writing && (
-          <Button variant="quiet" onClick={() => copyText([answer.text, !directed && fence].filter(Boolean).join("\n\n"))}>
+          <Button
+            variant="quiet"
+            onClick={() => copyText([answer.text, !directed && fence].filter(Boolean).join("\n\n"))}
+          >
             Copy
           </Button>
         )}

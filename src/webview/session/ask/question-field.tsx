@@ -15,7 +15,16 @@ interface Props {
   readonly onFocus?: () => void;
 }
 
-export function QuestionField({ field, subject, placeholder, typed, setTyped, submit, stop, onFocus }: Props): JSX.Element {
+export function QuestionField({
+  field,
+  subject,
+  placeholder,
+  typed,
+  setTyped,
+  submit,
+  stop,
+  onFocus,
+}: Props): JSX.Element {
   const press = (): void => {
     field.current?.focus();
     (stop ?? submit)();

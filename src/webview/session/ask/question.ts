@@ -47,7 +47,11 @@ export async function askAboutRun(
   if (lab.kind === "study") return;
   const paper = host.papers.loads.state.get(reading ?? "")?.paper;
   const onPaper = paper?.state.content && blankQuestionAt(onPage(paper.viewer.view.page), paper.notes.service.locator);
-  const note = { ...(onPaper ?? blankQuestionAt({ kind: "session" }, host.notes.locator)), kind: "question", body: "" } as const;
+  const note = {
+    ...(onPaper ?? blankQuestionAt({ kind: "session" }, host.notes.locator)),
+    kind: "question",
+    body: "",
+  } as const;
   const resumes = host.pane.showsRun;
   host.pane.setRunAside();
   host.ask({ note, paper: onPaper && reading, sends: false, run: askedFence(lab, target, vocabulary), resumes });
@@ -171,7 +175,10 @@ export class Question implements Thread {
     this.conversation.dispatch({ kind: "close" });
     const { body } = this;
     this.nextRun = undefined;
-    this.note.write(withQuestion(body, collapseWhitespace(question), run), body === "" ? "asking a question" : "asking a follow-up");
+    this.note.write(
+      withQuestion(body, collapseWhitespace(question), run),
+      body === "" ? "asking a question" : "asking a follow-up",
+    );
     this.ask();
   }
 
@@ -231,7 +238,10 @@ export class Question implements Thread {
         const found = find(words);
         return found && { page: pdf.labels.labelOf(found.page), words: found.words };
       });
-    return answerTask({ consentKey, parts, cite, simulations }, { ...progress, ...direction, turn: markTurn(note.body, index) });
+    return answerTask(
+      { consentKey, parts, cite, simulations },
+      { ...progress, ...direction, turn: markTurn(note.body, index) },
+    );
   }
 
   /** Returns the area or the formulas that the note is on, and the figures that the texts name. */

@@ -43,7 +43,10 @@ export function namesRun(question: string, lab: Lab, fence: string): boolean {
   const { presenter } = withCast(lab, target.casts ?? {});
   const words = new Set(question.replace(/^A\b/, "").split(/[^\p{L}\p{N}]+/u));
   const names = replayRun(lab, target).recording.model.nodes.map((node) => presenter.word(node));
-  return /\b(?:this|the) (?:run|picture|animation|simulation)\b/i.test(question) || names.some((name) => name !== "I" && words.has(name));
+  return (
+    /\b(?:this|the) (?:run|picture|animation|simulation)\b/i.test(question) ||
+    names.some((name) => name !== "I" && words.has(name))
+  );
 }
 
 export const fenceAtStep = (fence: string, step: number): string => fence.replace(/^at: .*$/m, `at: ${step}`);

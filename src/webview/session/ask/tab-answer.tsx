@@ -82,7 +82,9 @@ class TabThread implements Thread {
     this.nextRun = undefined;
     const [first] = turnsIn(this.body);
     // Only an answer can be followed up, so a first question without one gives way.
-    this.text.dispatch(first.answer ? withQuestion(this.body, question, run) : withQuestion("", question, run ?? first.run));
+    this.text.dispatch(
+      first.answer ? withQuestion(this.body, question, run) : withQuestion("", question, run ?? first.run),
+    );
     this.ask();
   }
 
@@ -103,9 +105,14 @@ class TabThread implements Thread {
     const { simulations, direction } = await this.#simulator.consult(subject, progress);
     const earlier = turns
       .slice(0, index)
-      .flatMap(({ question: before, answer }) => (answer ? { question: before, reply: readSavedReply(answer.text) } : []));
+      .flatMap(({ question: before, answer }) =>
+        answer ? { question: before, reply: readSavedReply(answer.text) } : [],
+      );
     const parts = { title, menu: [], related: [], passage: "", crops: [], earlier, question };
-    return answerTask({ consentKey: consentKeyOf(title), parts, simulations, cite: undefined }, { ...progress, ...direction });
+    return answerTask(
+      { consentKey: consentKeyOf(title), parts, simulations, cite: undefined },
+      { ...progress, ...direction },
+    );
   }
 }
 
@@ -154,7 +161,9 @@ function TabAnswer({ thread: shown, close }: { readonly thread: TabThread; reado
       box={(props) => <TabBox {...props} />}
     >
       {shown.body !== "" && (
-        <p class="answer-note answer-unsaved">A simulation’s tab has no notes. Copy an answer to keep it with its run.</p>
+        <p class="answer-note answer-unsaved">
+          A simulation’s tab has no notes. Copy an answer to keep it with its run.
+        </p>
       )}
     </AnswerView>
   );

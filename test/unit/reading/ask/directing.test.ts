@@ -14,7 +14,8 @@ import {
   turnsIn,
   withAnswer,
   withFollowUp,
-  withoutAnswers, withQuestion,
+  withoutAnswers,
+  withQuestion,
 } from "../../../../src/reading/model/asked-question";
 import { type Director, Simulator } from "../../../../src/webview/session/ask/consult-simulator";
 import { askedFence, namesRun, readFence, subjectFence } from "../../../../src/webview/session/ask/run-fence";
@@ -24,7 +25,11 @@ const director: Director = async (lab, request) => direct(findLab(lab)!, request
 const shared = new Simulator(director);
 
 const using = (...ids: readonly string[]): OfferSources["ideas"] =>
-  ids.map((id, rank) => ({ idea: shippedIdeas.ideas.find((idea) => idea.id === id)!, firstUse: { name: id }, isCentral: rank === 0 }));
+  ids.map((id, rank) => ({
+    idea: shippedIdeas.ideas.find((idea) => idea.id === id)!,
+    firstUse: { name: id },
+    isCentral: rank === 0,
+  }));
 const nothing: OfferSources = { rules: [], scenes: [], ideas: [], kindOf: () => "built-in" };
 const onPaxos: OfferSources = { ...nothing, ideas: using("paxos", "two-phase-commit") };
 

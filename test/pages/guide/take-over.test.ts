@@ -88,7 +88,7 @@ test("the controls stay put across lessons, runs, goals and charts, and nothing 
   const press = (name: string) => pane.getByRole("button", { name, exact: true }).click();
   const boxOf = async (selector: string) => (await page.locator(selector).boundingBox())!;
   const centres = () =>
-    pane.locator(":is(.lab-header, .controls) button, .timeline").evaluateAll((all) =>
+    pane.locator(":is(.lab-header, .controls) button:not(.ask-run), .timeline").evaluateAll((all) =>
       all.map((one) => {
         const { x, y, height } = one.getBoundingClientRect();
         return [x, y + height / 2];

@@ -1,6 +1,6 @@
 // `new`: copies an example or an exercise into the current folder, or lists them.
 import { constants, copyFileSync, cpSync, existsSync } from "node:fs";
-import { join } from "node:path";
+import { basename, join } from "node:path";
 import { guideExample, guideExamplePath, paperExamples, starterExample } from "../labs/examples";
 import { exercises } from "../labs/exercises";
 import { guideFileName } from "../reading/session/guide-folder";
@@ -27,6 +27,8 @@ export function newCommand([name]: readonly string[]): number {
   copyFileSync(join(__dirname, "../media/examples/simulations", file), file, constants.COPYFILE_EXCL);
   copyFileSync(join(__dirname, "lab-kit.d.ts"), "lab-kit.d.ts");
   console.log(`Wrote ${file}, and its types in lab-kit.d.ts. Change it, then run: idsrg check ${file}`);
+  if (basename(process.cwd()) !== "labs")
+    console.log("Outside a folder called labs, it runs in a sandbox, where a large search is about ten times slower.");
   return 0;
 }
 

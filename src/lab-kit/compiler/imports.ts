@@ -13,7 +13,8 @@ export interface Import {
 export const importsOf = (path: string, { text, tokens }: TokenizedSource): readonly Import[] =>
   tokens.flatMap(({ kind, text: literal, start }, index) => {
     if (kind !== "string" || !["from", "import"].includes(tokens[index - 1]?.text ?? "")) return [];
-    const name = literal.slice(1, -1);
+    // Errors quote the name, perhaps to a terminal.
+    const name = literal.slice(1, -1).replaceAll(/\p{Cc}/gu, " ");
     const position = { path, line: lineAt(text, start) };
     return [{ name, candidates: candidatesFor(name, position), position }];
   });

@@ -9,6 +9,9 @@ import type { Scenario, Step } from "../contract/contract";
 import type { AnyCue } from "./kit-cues";
 import { MissingNodeError, PublicStep, PublicTrace } from "./traces";
 
+/** A page plays a scenario in one go, so a protocol that never comes to rest must be cut off. */
+const sandboxedStepsMax = 5000;
+
 /** Counts the faults in a scenario's schedule, keyed by the name of their setting. */
 export function countPlannedFaults({
   schedule = [],
@@ -108,7 +111,7 @@ function scenarioOf(
     ...(scenario.spotlight && { spotlight: scenario.spotlight }),
     ...(opens && { opens }),
     ...(scenario.poster !== undefined && { poster: scenario.poster }),
-    steps,
+    steps: calls.isSandboxed ? Math.min(steps, sandboxedStepsMax) : steps,
     ...(script && { script: script as readonly AnyCue[] }),
     ...(repeatsFrom !== undefined && { repeatsFrom }),
     ...(layers && { layers }),

@@ -5,6 +5,7 @@ import { sum } from "../../base/numbers";
 /** The most values in one result or message. A long string counts as several. */
 export const sizeMax = 100_000;
 const charactersPerValue = 16;
+const textLengthMax = 100_000;
 const errorLengthMax = 2000;
 
 /**
@@ -17,20 +18,19 @@ const reservedNames: ReadonlySet<string> = new Set(["__proto__", "constructor"])
 const escapes = /[\x1b\x90\x98\x9b\x9d-\x9f]/g;
 
 export function checkedText(text: string): string {
+  if (text.length > textLengthMax) throw new Error("This function returned or sent too much data.");
   if (reservedNames.has(text)) throw new Error(`Nothing in a simulation can be named “${text}”.`);
   if (text.search(escapes) >= 0) throw new Error("A simulation's text cannot contain a terminal's escape characters.");
   return text;
 }
 
-export function checkedKey(key: string): string {
-  if (key.length > errorLengthMax) throw new Error("The name of a field is too long.");
-  return checkedText(key);
-}
-
 /** Makes the text of a guest's exception safe to show. */
 export const printable = (text: string): string => text.slice(0, errorLengthMax).replaceAll(escapes, " ");
 
-const sizeOfObject = memoize((value: object): number => 1 + sum(Object.values(value).map(expandedSize)));
+const sizeOfObject = memoize((value: object): number => {
+  const keys = Array.isArray(value) ? "" : Object.keys(value).join("");
+  return expandedSize(keys) + sum(Object.values(value).map(expandedSize));
+});
 
 /**
  * Counts shared parts each time that they occur, as hashing or printing the value would. A state that holds its

@@ -41,17 +41,15 @@ cpSync(join(projectRoot, guideExamplePath), join(root, "sessions/percolator"), {
 const lab = "sessions/percolator/percolator.lab.ts";
 write(lab, readFileSync(join(root, lab), "utf8").replace("lock.start <= ts", "lock.start > ts"));
 
-it("publishes the borrowed guides, and runs their simulations only when asked", async () => {
+it("publishes the borrowed guides, and checks their simulations without being asked", async () => {
   await expect(prepareSite(request)).rejects.toThrow(/1\.md:\d+: [^]*guide\.md:\d+: This looks like a call/);
   await moveLosingNothing(request.folders[0]!);
   await expect(prepareSite(request)).rejects.toThrow(/guide\.md:\d+: This looks like a call/);
   await moveLosingNothing(join(root, "sessions/ferry"));
-  const unasked = await prepareSite(request);
-  expect(unasked.withheld.join()).toContain("add --run-simulations");
-  expect(unasked.warnings.join()).not.toContain("violates");
-
-  const site = await prepareSite({ ...request, runsSimulations: true });
+  const site = await prepareSite(request);
   await site.write();
+  expect(site.hasOwnCode).toBe(false);
+  expect(read("sessions/club/locks.html")).toMatch(/script-src [^ ]+self[^ ]+ [^ ]+wasm-unsafe-eval[^ ]+ style-src/);
   expect(site.warnings.join()).toMatch(/percolator.lab.ts: With every rule on, it violates its property “snapshot”/);
   expect(site.warnings.join()).toContain("trap.svg is left out: it contains a script");
 

@@ -117,8 +117,8 @@ export class UserLabs implements vscode.Disposable {
   async codeOf(id: string): Promise<UserLabCode> {
     const file = this.#files.get(id);
     if (!file) throw new Error(vscode.l10n.t("This workspace has no simulation “{0}”.", id));
-    if (this.awaitsTrust(id)) throw new Error(untrustedWorkspaceMessage());
     const { code } = this.#compilations.get(id) ?? (await this.#queue.run(() => this.#compile(file)));
+    if (lacksTrust(code)) throw new Error(untrustedWorkspaceMessage());
     if (this.#hung.has(code)) {
       // The title is not named, because a notification would turn Markdown in it into a link.
       const message = vscode.l10n.t(
@@ -198,7 +198,7 @@ export class UserLabs implements vscode.Disposable {
       const after = await this.#compile(file, readSource);
       const wasBroken = this.#broken.delete(file.id);
       // Compiling runs nothing, but a webview runs any new code that it receives.
-      const mayRun = !this.awaitsTrust(file.id) && !this.#hung.has(after.code);
+      const mayRun = !lacksTrust(after.code) && !this.#hung.has(after.code);
       if ((wasBroken || after !== before) && mayRun) this.#changed.fire(after.code);
     } catch (error) {
       const problem = problemIn(error);
@@ -256,8 +256,7 @@ export class UserLabs implements vscode.Disposable {
       let step = compiling.next();
       while (!step.done) step = compiling.next(await readSource(vscode.Uri.joinPath(folder, step.value)));
       const { code, paths, isDraft } = step.value;
-      const isTrusted =
-        origin === "labs" && vscode.workspace.isTrusted && !isDraft && (await areOwnFiles(folder, paths));
+      const isTrusted = origin === "labs" && !isDraft && (await areOwnFiles(folder, paths));
       const before = this.#compilations.get(id);
       const isSame = before?.code.code === code && before.code.isTrusted === isTrusted;
       this.#problems.set(uri, isSame ? before.problem : undefined);
@@ -274,6 +273,8 @@ export class UserLabs implements vscode.Disposable {
     }
   }
 }
+
+const lacksTrust = ({ isTrusted }: UserLabCode): boolean => isTrusted === true && !vscode.workspace.isTrusted;
 
 const problemIn = (error: unknown): UserLabProblem => (isSourceError(error) ? error : { reason: String(error) });
 

@@ -35,8 +35,16 @@ export async function createSandboxedScript(image: MachineImage, code: string): 
       const log = (...values: unknown[]): void => console.warn(...values);
       return { protocol, cue: kit.cue, countRounds: $loop, countCalls: $call, formats, log };
     };
-    machine.load(code);
-    const exported = bridge.call(scriptId, [{ servicesFor }]) as { readonly index?: unknown } | null | undefined;
+    const start = (): unknown => bridge.call(scriptId, [{ servicesFor }]);
+    try {
+      machine.load(code);
+    } catch (syntaxError) {
+      // The first line hands over the table of files, without which the error would have no position.
+      machine.load(`${code.slice(0, code.indexOf("\n"))}}}`);
+      start();
+      throw syntaxError;
+    }
+    const exported = start() as { readonly index?: unknown } | null | undefined;
     return labs.find((_, index) => index === exported?.index);
   }
   return Object.assign(run, { sandbox: machine });

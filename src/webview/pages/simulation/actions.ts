@@ -76,7 +76,8 @@ export function createActions(store: Store<State, PageEvent>, host: SimulationHo
     changeCode: (code: UserLabCode): void => enqueue(() => changeCode(code)),
     rejectCode: (problem: string): void => enqueue(() => dispatch({ kind: "codeFailed", problem })),
     reportTrial: (report: Parameters<NonNullable<UserLabPort["ran"]>>[0]): void => {
-      dispatch({ kind: "tried", failure: report.problem ? describeProblem(report.problem) : undefined });
+      const { problem } = report;
+      dispatch({ kind: "tried", failure: problem ? describeProblem(problem) : undefined, hasHung: problem?.hasHung });
       host.editor?.reportTrial(report).catch(warn);
     },
   };

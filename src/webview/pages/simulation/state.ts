@@ -36,7 +36,7 @@ export type PageEvent =
   | { readonly kind: "opened"; readonly screen: SimulationScreen }
   | { readonly kind: "failed"; readonly reason: string }
   | { readonly kind: "codeFailed"; readonly problem: string }
-  | { readonly kind: "tried"; readonly failure: string | undefined }
+  | { readonly kind: "tried"; readonly failure: string | undefined; readonly hasHung?: boolean | undefined }
   | { readonly kind: "linked"; readonly hasPaper: boolean; readonly sentences: readonly LinkingSentence[] };
 
 export const initialState: State = { screen: { kind: "loading" }, restorations: 0, hasPaper: false, sentences: [] };
@@ -61,7 +61,8 @@ export function update(state: State, event: PageEvent): State {
     case "codeFailed":
       return { ...state, problem: event.problem };
     case "tried":
-      return { ...state, thrown: event.failure };
+      // After a hang, the run on screen cannot go on, so the reason is shown at once.
+      return { ...state, thrown: event.failure, ...(event.hasHung && { failure: event.failure }) };
     case "linked":
       return { ...state, hasPaper: event.hasPaper, sentences: event.sentences };
   }

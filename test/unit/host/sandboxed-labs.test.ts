@@ -20,18 +20,21 @@ const files = {
   [draftFile]: source,
 };
 
-it.each([true, false])("lets only the user's own code run directly, in a workspace that is trusted: %s", async (isTrusted) => {
-  const { call } = await openBoats((await openClub({ files, isTrusted })).services);
-  const outcomeOf = (lab: string): Promise<string> =>
-    call("codeOf", { lab }).then(
-      (code) => (code.isTrusted ? "direct" : "sandboxed"),
-      () => "refused",
-    );
-  expect(await Promise.all(["own", "copied", "importing", "guided", "drafted"].map(outcomeOf))).toEqual([
-    isTrusted ? "direct" : "refused",
-    ...Array<string>(4).fill("sandboxed"),
-  ]);
-});
+it.each([true, false])(
+  "lets only the user's own code run directly, in a workspace that is trusted: %s",
+  async (isTrusted) => {
+    const { call } = await openBoats((await openClub({ files, isTrusted })).services);
+    const outcomeOf = (lab: string): Promise<string> =>
+      call("codeOf", { lab }).then(
+        (code) => (code.isTrusted ? "direct" : "sandboxed"),
+        () => "refused",
+      );
+    expect(await Promise.all(["own", "copied", "importing", "guided", "drafted"].map(outcomeOf))).toEqual([
+      isTrusted ? "direct" : "refused",
+      ...Array<string>(4).fill("sandboxed"),
+    ]);
+  },
+);
 
 it("opens a guide's simulation in its own tab without trust", async () => {
   const { services, screen } = await openClub({ files, isTrusted: false });

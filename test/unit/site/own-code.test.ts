@@ -30,7 +30,11 @@ it.each([
   ["a file elsewhere", { "downloads/a.lab.ts": "" }, false],
   ["a guide folder that is called labs", { "labs/a.lab.ts": "", "labs/guide.md": "" }, false],
   ["a labs folder within a guide folder", { "paper/more/labs/a.lab.ts": "", "paper/guide.md": "" }, false],
-  ["an import from a guide folder", { "labs/a.lab.ts": importing, "labs/parts/b.ts": "", "labs/parts/guide.md": "" }, false],
+  [
+    "an import from a guide folder",
+    { "labs/a.lab.ts": importing, "labs/parts/b.ts": "", "labs/parts/guide.md": "" },
+    false,
+  ],
   ["a draft that was copied to labs", { "labs/a.lab.ts": withDraftMark("") }, false],
   ["an import of a draft", { "labs/a.lab.ts": importing, "labs/parts/b.ts": withDraftMark("") }, false],
 ])("decides whether %s runs directly", async (_, files, expected) => {

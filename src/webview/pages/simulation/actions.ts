@@ -56,7 +56,8 @@ export function createActions(store: Store<State, PageEvent>, host: SimulationHo
     loadLinks().catch(warn);
   };
   const changeCode = async (code: UserLabCode): Promise<void> => {
-    const before = store.state.userLab;
+    // A version that has halted cannot replay its run.
+    const before = store.state.userLab?.halted() ? undefined : store.state.userLab;
     try {
       const lab = await loadNewVersion(code);
       const saved = before && run.saved();

@@ -55,8 +55,9 @@ function chunkFor(users) {
   // A guide's stage must not wait for the rest of the simulation's page.
   if (users.join() === "site-lab,run-view") return "run";
   if (pagesUsing.length > 0) return pagesUsing.join("_").replace("site-lab", "lab");
-  // This holds the Markdown parser, for which no other part must wait.
-  if (users.join() === "ask,meeting") return "markdown";
+  // These hold the YAML and Markdown parsers, for which no other part must wait.
+  if (users.join() === "ask,drafting") return "asking";
+  if (users.every((user) => ["ask", "drafting", "meeting"].includes(user))) return "markdown";
   if (users.includes("players")) return "players";
   // A run must not wait for the code that only a paper or a discussion needs.
   return users.includes("stage") || users.includes("run-view") ? "stage" : "parts";

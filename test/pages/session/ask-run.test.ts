@@ -138,7 +138,10 @@ test("a paper that builds on Paxos gets a run in plain Paxos, by copy and paste"
   await textIsRead(page);
   await wear(page, "Dark Modern");
   await ask(page, "about this paper", "What if a writer in Paxos ignores the highest proposal?");
-  await paste(page, script("off B3", "request Oslo tea", "deliver", "request Rome coffee", "deliver"));
+  await paste(
+    page,
+    script("off B3", "drop * > Rome", "request Oslo tea", "deliver", "release", "request Rome coffee", "deliver"),
+  );
   await paneOf(page)
     .getByRole("heading", { name: /The run has played/ })
     .waitFor();

@@ -165,7 +165,12 @@ describe("a question about the run on screen", () => {
   });
 
   it("is recognised beside a paper by the names that the picture shows", () => {
-    const cast = askedFence(paxos, { lab: "paxos", scenario: "tea-or-coffee", step: 1, casts: { paxos: { Oslo: "Ann" } } });
+    const cast = askedFence(paxos, {
+      lab: "paxos",
+      scenario: "tea-or-coffee",
+      step: 1,
+      casts: { paxos: { Oslo: "Ann" } },
+    });
     const questions = ["Why does Rome's vote count?", "Is Ann right?", "Explain this run", "A quorum is what?"];
     expect(questions.map((question) => namesRun(question, paxos, cast))).toEqual([true, true, true, false]);
   });

@@ -166,7 +166,7 @@ describe("a sound draft", () => {
   });
 });
 
-it.each<readonly [string, RegExp, ...Edit[]]>([
+it.each<[string, RegExp, ...Edit[]]>([
   ["does not compile", /does not run: .*own\.lab\.ts:\d+/, ["const clients =", "const clients = ="]],
   ["is unsafe", /With every rule on, “once” fails in this run: \(1\) .* Result: Ann and Bob/, unsafe],
   [

@@ -1,5 +1,5 @@
-// Limits the work that searches ask of a simulation's own code. The checker caches every call, so a search's time in the
-// sandbox depends on the number of distinct calls far more than on the number of states.
+// Limits the work that searches ask of a simulation's own code. The checker caches every call, so a search's time in
+// the sandbox depends on the number of distinct calls far more than on the number of states.
 import type { NetworkProperty } from "../kernel/network";
 import type { Lab } from "../lab-kit/lab";
 import { noErrorsPropertyId } from "../lab-kit/user-lab";

@@ -1,4 +1,4 @@
-// Compares the words of a drafted simulation and of its remarks with the paper. `proofs/check-draft.ts` checks its runs.
+// Compares the words of a drafted simulation and its remarks with the paper. `proofs/check-draft.ts` checks its runs.
 import { lettersAndDigits } from "../../base/text";
 import type { TextSpan } from "../anchors/searchable-text";
 import { readLinks } from "../markdown/inline-model";

@@ -1,6 +1,6 @@
 // "Simulate this paper": from a PDF that nobody has annotated to its protocol failing on the group's website.
 import { execFileSync } from "node:child_process";
-import { rmSync } from "node:fs";
+import { globSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import type { Page } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
@@ -18,7 +18,7 @@ import { choosing } from "../../stand-in/prompts";
 import { workspace, world } from "../../stand-in/vscode";
 import { home } from "../../stand-in/window";
 import { findings } from "../findings";
-import { besideText, pasteReply } from "../paper-parts";
+import { besideText, pasteReply, select } from "../paper-parts";
 import { openPdf } from "../session-page";
 import { folder, openWorkspace } from "./workspace";
 
@@ -108,7 +108,8 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     const before = saved();
     const second = scriptedModel([["Story: One", new Promise(() => {})]]);
     world.languageModels = [second];
-    await bars(page).last().click();
+    await bars(page).last().scrollIntoViewIfNeeded();
+    await pane().getByRole("button", { name: "Is a second quick?" }).click();
     await press(page, "Simulate this");
     await eventually(() => second.requests.join()).toMatch(/<passage>\s*Failover takes under a second/);
     await press(page, "Stop");
@@ -122,8 +123,8 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     await press(page, "Share with the group");
     await eventually(() => Object.keys(editor.disk.textsUnder(`${folder}/sessions`))).toContain("tandem/guide.md");
     await editor.settled();
-    for (const tab of window.tabs) tab.panel.dispose();
-    await window.services.run("idsrg.runSessionSimulation", { session: "tandem/tandem" });
+    await window.act(() => window.activeTab.panel.dispose());
+    await window.run("idsrg.runSessionSimulation", { session: "tandem/tandem" });
     const opened = (await window.frameWith(".read-paper[aria-busy=false]")).page();
     await opened.locator(".remark-bar.has-pane").first().waitFor();
     await opened.getByRole("region", { name: "Simulation" }).getByText("Make it work").first().waitFor();
@@ -140,27 +141,49 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     const preview = await startPreviewServer(project.out);
     const site = await (await sharedBrowser()).newPage({ viewport, reducedMotion: "reduce" });
     onTestFinished(() => site.close().finally(() => preview.dispose()));
-    await site.goto(`${preview.url}#/read/paper`);
+    const [session] = globSync("**/tandem.html", { cwd: project.out });
+    await site.goto(`${preview.url}${session}#/read/paper`);
     await site.getByRole("button", { name: "Why wait for the backup?" }).click();
     await picture(site).waitFor();
     await takePicture(site, "simulate-i-site");
   });
 });
 
-test("without a folder or a model, each reply is pasted, and a paper without a protocol gets one line", async () => {
-  const { page, window } = await openPdf(tandemPdf(), { viewport });
-  const pane = besideText(page);
+test("without a folder or a model, each reply is pasted, and “no protocol” and the paper's own failure are reported", async () => {
+  const { window } = await openPdf(tandemPdf(), { viewport });
+  let { page } = window;
+  const pane = () => besideText(page);
   const answer = async (heading: RegExp, reply: string): Promise<void> => {
-    await pane.getByRole("heading", { name: heading }).waitFor();
+    await pane().getByRole("heading", { name: heading }).waitFor();
     await pasteReply(page, reply);
   };
   await press(page, "Explain this paper");
   await answer(/Ask in any chat/, tandemCommentary);
   await answer(/Ask any chat for a simulation/, "No protocol: it only sells seats.");
-  await pane.getByText("A chat assistant found no protocol to simulate: “it only sells seats.”").waitFor();
+  await pane().getByText("A chat assistant found no protocol to simulate: “it only sells seats.”").waitFor();
   await takePicture(page, "simulate-j-none");
   await window.reload();
-  const reloaded = besideText(window.page);
-  await reloaded.getByText("found no protocol to simulate").waitFor();
-  expect(await reloaded.getByRole("button", { name: /^Simulate/ }).count()).toBe(0);
+  ({ page } = window);
+  await pane().getByText("found no protocol to simulate").waitFor();
+  expect(
+    await pane()
+      .getByRole("button", { name: /^Simulate/ })
+      .count(),
+  ).toBe(0);
+
+  await select(page, "A client sends its request");
+  await press(page, "Simulate this");
+  const addsRule = tandemReply.replace(
+    'inPaper: { phrase: "the backup refuses every copy from" },',
+    'notInPaper: true, inPaper: { phrase: "the backup refuses every copy from", fit: "opposite" },',
+  );
+  await answer(/Ask any chat for a simulation/, addsRule);
+  await answer(/Now ask a new chat/, soundReview);
+  await pane().getByText("An open question:").waitFor();
+  await page.setViewportSize({ width: 760, height: 600 });
+  await takePicture(page, "simulate-k-question");
+  await press(page, "Show the run");
+  await pane().getByText("after it had sold the seat itself").first().waitFor();
+  await takePicture(page, "simulate-l-order");
+  expect(await pane().getByText("found no protocol").count()).toBe(0);
 });

@@ -138,7 +138,11 @@ function SimulateButton({ isFirst, ...props }: ResultProps & { readonly isFirst:
     (selected && content?.passages.findOnPage(selected.quote, selected.page ?? 1)) ??
     (isFirst || commentary.noProtocol !== undefined || open?.remark.simulation ? undefined : open?.span);
   if (!isFirst && !passage) return null;
-  const simulate = async (): Promise<void> => (await loadAsk()).writeSimulation(props, { passage });
+  const simulate = async (): Promise<void> => {
+    // The selection's toolbar would stay for as long as the draft takes.
+    getSelection()?.removeAllRanges();
+    (await loadAsk()).writeSimulation(props, { passage });
+  };
   return (
     <span class="explain-simulate" ref={root}>
       <Button

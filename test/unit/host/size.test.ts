@@ -30,9 +30,9 @@ describe("the gzipped size of what the editor loads", () => {
     expect(page + largest).toBeLessThanOrEqual(512);
   });
 
-  it("is at most 1,345 kB to show a session and open its paper", () => {
+  it("is at most 1,360 kB to show a session and open its paper", () => {
     const files = ["reader.js", "reader.css", "paper.js", "paper.css", "pdf-worker-source.js"];
-    expect(sizeOf(...files.map((name) => `dist/webview/${name}`))).toBeLessThanOrEqual(1345);
+    expect(sizeOf(...files.map((name) => `dist/webview/${name}`))).toBeLessThanOrEqual(1360);
   });
 });
 

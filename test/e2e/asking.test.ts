@@ -210,9 +210,9 @@ test("the model also simulates a paper, whose switches work beside it and surviv
   });
 
   await step("after a reload, crossing out the paper's sentence sells the seat twice", async () => {
-    await setTheme(page, "Light Modern");
     await reload("tandem.pdf");
     paper = await openPaper();
+    await setTheme(page, "Light Modern");
     await paper.locator(".remark-bar > button").nth(1).click();
     await paper.getByText("Checked for two buyers").waitFor();
     await paper.locator(".remark-picture").getByText("Ann", { exact: true }).first().waitFor();

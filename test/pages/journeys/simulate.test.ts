@@ -12,6 +12,7 @@ import { projectRoot } from "../../editor/paths";
 import { takePicture } from "../../editor/picture";
 import { step } from "../../editor/step";
 import { tandemCommentary } from "../../papers/tandem-commentary";
+import { wear } from "../../player/colours";
 import { siteProject } from "../../site-project";
 import { scriptedModel } from "../../stand-in/language-models";
 import { choosing } from "../../stand-in/prompts";
@@ -86,6 +87,7 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     await pane().getByText("Left out: clients’ retries").first().waitFor();
     await picture(page).waitFor();
     expect(await bars(page).count()).toBe(4);
+    await wear(page, "Light Modern");
     await takePicture(page, "simulate-e-joined");
     expect(await findings(page, "joined remark", { within: ".beside" })).toEqual([]);
     await press(page, "Figure 1");

@@ -1,5 +1,5 @@
-// Adds a drafted simulation to a commentary's file. This is a stored format. The code is ID.lab.ts, beside the file, and
-// the file gains remarks that show it (see joined-remarks.ts) and a section that says what was checked:
+// Adds a drafted simulation to a commentary's file. This is a stored format. The code is ID.lab.ts, beside the file,
+// which gains remarks that show it (see joined-remarks.ts) and a section that says what was checked:
 //
 //   ## About the simulation ID
 //
@@ -11,9 +11,10 @@
 import { hashText } from "../hash";
 import { endingInBlankLine, keepingLineEndings } from "../lossless";
 import { findFrontMatter } from "../markdown/front-matter";
+import { readLinks } from "../markdown/inline-model";
+import { replaceSpans, sliceOf } from "../markdown/spans";
 import type { LabRegistry } from "../model/session";
 import { linesOfRemark } from "./commentary-file";
-import { joining } from "./joined-remarks";
 import { briefHeading, simulationHeading, simulationsIn, type WrittenRemark } from "./remark";
 
 export interface PlacedRun extends WrittenRemark {
@@ -42,8 +43,21 @@ export function simulationId(paperTitle: string, code: string): string {
   return [...words.slice(0, nameWordsMax), hashText(code)].join("-");
 }
 
+/** Returns what follows the label of each link: its destination and its title. */
+const targetsIn = (markdown: string) =>
+  readLinks(markdown).map(({ label, to, href }) => ({ from: label.to, to, href }));
+
 const withId = (markdown: string, id: string): string =>
-  markdown.replaceAll(/(?<=\]\((?:lab|rule):)sim(?=[/#) ])/g, id);
+  replaceSpans(markdown, targetsIn(markdown), (target) =>
+    /^(?:lab|rule):sim\b/.test(target.href) ? sliceOf(markdown, target).replace(":sim", `:${id}`) : undefined,
+  );
+
+/** Makes a remark join the one with this id. Its cue is its first link. */
+const joining = (markdown: string, id: string): string =>
+  replaceSpans(markdown, targetsIn(markdown).slice(0, 1), (cue) => {
+    const target = sliceOf(markdown, cue);
+    return target.includes('"') ? target.replace('"', `"joins: ${id}; `) : `${target.slice(0, -1)} "joins: ${id}")`;
+  });
 
 const isHeading = (line: string): boolean => line.startsWith("## ");
 

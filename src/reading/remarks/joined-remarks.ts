@@ -14,13 +14,6 @@ export const splitJoins = (title: string): readonly [id: string | undefined, opt
   title.replace(joinsOption, ""),
 ];
 
-/** Makes a remark, given as Markdown, join the one with this id. */
-export const joining = (markdown: string, id: string): string =>
-  markdown.replace(
-    /^(> \[[^\n]*\]\(lab:[^\s)]+)(?: "([^\n]*)")?\)/,
-    (_, link: string, options?: string) => `${link} "joins: ${id}${options ? `; ${options}` : ""}")`,
-  );
-
 export const takesRun = ({ scene }: Remark): boolean => scene.cue.kind !== "run" && !scene.phrases;
 
 /** A paragraph on how a run departs from the paper starts with a label, such as "Differs from the paper". */

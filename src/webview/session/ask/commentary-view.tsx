@@ -42,7 +42,7 @@ export function CommentaryView({ conversation, simulation, count }: Props): JSX.
         onChange={({ currentTarget }) => simulation.dispatch({ isWanted: currentTarget.checked })}
       />
       <span>
-        <b>Simulate its protocol too.</b> {simulationCost}
+        <b>Simulate its protocol too</b>. {simulationCost}
       </span>
     </label>
   );

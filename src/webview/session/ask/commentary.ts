@@ -18,8 +18,8 @@ import { type ExplainProps, loadPaperToExplain } from "./paper-to-explain";
 import { writeSimulation } from "./simulation";
 
 /**
- * Starts or continues a paper's commentary, unless one is already being written. `simulates` is the initial state of the
- * checkbox that asks for a simulation.
+ * Starts or continues a paper's commentary, unless one is already being written. `simulates` is the initial state of
+ * the checkbox that asks for a simulation.
  */
 export function writeCommentary(props: ExplainProps, simulates: boolean): void {
   const { reading, host } = props;

@@ -1,5 +1,5 @@
-// Plays a drafted remark's run without a rule that has no switch on the page, such as one that the simulation had to add
-// to the paper's protocol.
+// Plays a drafted remark's run without a rule that has no switch on the page, such as one that the simulation had to
+// add to the paper's protocol.
 import type { JSX } from "preact";
 import type { Remark } from "../../../reading/remarks/remark";
 import type { PaperController } from "../../pdf/paper-controller";

@@ -106,7 +106,7 @@ describe("the code", () => {
       "webview/pdf/notes/selected-text.ts": "copies the passage of a paper that the reader has selected",
       "webview/pdf/paper-bar.tsx": "copies the open paper's citation",
       "webview/pdf/stream/listing-buttons.tsx": "copies the article's listing that the reader has opened",
-      "webview/session/ask/answer-pane.tsx": "copies the answer whose button the reader presses",
+      "webview/session/ask/answer-view.tsx": "copies the answer whose button the reader presses",
       "webview/session/ask/phase-view.tsx": "copies a request, which is refused for a private question",
       "webview/ui/status.ts": "defines copyText",
     };

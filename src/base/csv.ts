@@ -2,8 +2,12 @@
 
 type Cell = string | number | boolean | undefined;
 
+/** A spreadsheet would evaluate it, and a heading may come from anyone's simulation. */
+const formula = /^\s*(?:=.|[+@-].*[(|])/s;
+
 function formatCell(cell: Cell): string {
-  const text = String(cell ?? "");
+  const plain = String(cell ?? "");
+  const text = formula.test(plain) ? `'${plain}` : plain;
   return /[",\r\n]/.test(text) ? `"${text.replaceAll('"', '""')}"` : text;
 }
 

@@ -2,6 +2,7 @@
 // and on `reading/guide-check/draft-sources.ts`, which compares the draft's words with the paper.
 import { errorMessage } from "../base/errors";
 import { uniqueBy } from "../base/maps";
+import { traceHash } from "../kernel/recording";
 import { describeError, isSourceError } from "../lab-kit/source-error";
 import type { UserLab } from "../lab-kit/user-lab";
 import { type DraftProgress, type DraftReport, type NarratedScene, unrunnable } from "../reading/model/draft-report";
@@ -9,6 +10,7 @@ import type { Scene } from "../reading/model/scene";
 import { checkRuns } from "./draft-runs";
 import { checkScene, missingSwitches } from "./draft-scenes";
 import { searchDraft } from "./draft-search";
+import { playScenario } from "./played-draft";
 
 const failure = (thrown: unknown): DraftReport =>
   unrunnable(`The simulation does not run: ${isSourceError(thrown) ? describeError(thrown) : errorMessage(thrown)}`);
@@ -34,9 +36,15 @@ export function* checkDraft(
   }
 }
 
+/** The reader's page calls the code in another order than the check does, so its runs must not depend on that. */
+const scenarioHashes = (lab: UserLab): string =>
+  lab.scenarios.map((scenario) => traceHash(playScenario(lab, scenario).run)).join();
+
 function* checkLoaded(lab: UserLab, scenes: readonly Scene[]): Generator<DraftProgress, DraftReport, void> {
+  const runsAtFirst = scenarioHashes(lab);
   const { findings: searched, counterexamples, ...facts } = yield* searchDraft(lab);
-  const findings = [...searched, ...missingSwitches(lab, scenes), ...(yield* checkRuns(lab, counterexamples))];
+  const inRuns = yield* checkRuns(lab, counterexamples, searched.length === 0);
+  const findings = [...searched, ...missingSwitches(lab, scenes), ...inRuns];
   const hadThrown = lab.thrown() !== undefined;
   const narrated: NarratedScene[] = [];
   for (const [at, scene] of scenes.entries()) {
@@ -47,6 +55,8 @@ function* checkLoaded(lab: UserLab, scenes: readonly Scene[]): Generator<DraftPr
   }
   const thrown = lab.thrown();
   if (thrown && !hadThrown) findings.push({ message: `In a remark's run, the code throws: ${describeError(thrown)}` });
+  if (scenarioHashes(lab) !== runsAtFirst)
+    findings.push({ message: "The simulation behaves differently each time. Keep no variable outside the nodes." });
   const warning = lab.warning();
   if (warning !== undefined) findings.push({ message: warning, isCosmetic: true });
   return {

@@ -22,9 +22,11 @@ import { type PlayedRun, playScenario, tell, tellInLine } from "./played-draft";
 const effort = { withEveryRule: { runs: 24, states: 200 }, withoutEachRule: { runs: 3, states: 30 } };
 const randomStepsMax = 60;
 
+/** If the search found the draft `isSafe`, no random run with every rule on may contradict it. */
 export function* checkRuns(
   lab: UserLab,
   counterexamples: readonly PlayedRun[],
+  isSafe: boolean,
 ): Generator<DraftProgress, readonly DraftFinding[], void> {
   const problems = [...unsearchedPlayFaults(lab)];
   const scripted: PlayedRun[] = [];
@@ -38,7 +40,8 @@ export function* checkRuns(
   // Only the first exception is recorded, and the search has reported any that it met.
   for (const played of lab.thrown() ? [] : everyRun(lab, [...scripted, ...counterexamples], drawn)) {
     yield { stage: "pictures", states: 0 };
-    const failure = firstFailure(lab, played, drawn);
+    const isSearched = isSafe && played.setup.off.length === 0 && !scripted.includes(played);
+    const failure = firstFailure(lab, played, drawn) ?? (isSearched ? contradiction(played) : undefined);
     if (failure === undefined) continue;
     problems.push(failure);
     break;
@@ -47,6 +50,14 @@ export function* checkRuns(
   if (thrown && !problems.some((problem) => problem.includes(thrown.reason)))
     problems.push(`The code throws: ${describeError(thrown)}`);
   return problems.map((message) => ({ message }));
+}
+
+function contradiction(played: PlayedRun): string | undefined {
+  const [violation] = played.run.violations();
+  return (
+    violation &&
+    `This run fails with every rule on, although the search found no failure. Keep no variable outside the nodes. The run: ${tellInLine(played, violation.step)}`
+  );
 }
 
 /** The faults that change what a protocol must handle. A cut or a pause only delays messages. */

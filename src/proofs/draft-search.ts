@@ -9,6 +9,7 @@ import { canonicalJson } from "../kernel/canonical";
 import { historyEvents } from "../kernel/client-history";
 import type { RunSetup } from "../kernel/model";
 import type { NetworkProperty } from "../kernel/network";
+import { mayCrash } from "../kernel/world";
 import {
   modelCheckingSetup,
   runFromPath,
@@ -35,6 +36,7 @@ interface Searched extends Pick<DraftFacts, "promise" | "states" | "faults" | "r
 }
 
 const tooLarge = `The search is too large to finish, so nothing is proved. Allow each request only once, bound every counter and retry, record fewer operations, use fewer nodes or faults, and try channels: "fifo".`;
+const unfinished = `The search did not finish, so nothing is proved. Give each invariant and goal a plain id.`;
 
 /**
  * Searches until `until` is decided, and returns undefined if that is too much work. A goal would be evaluated in
@@ -102,6 +104,10 @@ export function* searchDraft(lab: Lab): Generator<DraftProgress, Searched, void>
       states += result.states;
       for (const [id, budget] of Object.entries(scope.faults ?? {})) if (budget > 0) faults.add(id);
       problems.push(...scope.warnings);
+      if (!result.complete) problems.push(unfinished);
+      const model = lab.build(setup);
+      if (model.init.budget.crash > 0 && !model.nodes.some((node) => mayCrash(model, node)))
+        problems.push("The search allows crashes, but no node is “crashable”.");
     }
     if (!isSafe) break;
   }

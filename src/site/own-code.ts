@@ -1,8 +1,9 @@
 // Decides whether a simulation on disk may run directly, for the terminal program and for a website. Any other runs in
 // the sandbox. The editor has the same rule, in `host/library/simulations/own-code.ts`.
 import { existsSync, realpathSync } from "node:fs";
-import { basename, dirname, join, sep } from "node:path";
+import { basename, dirname, join, resolve, sep } from "node:path";
 import type { CompiledSimulation } from "../lab-kit/compiler/compiling";
+import { SourceError } from "../lab-kit/source-error";
 import { guideFileName } from "../reading/session/guide-folder";
 
 function isInGuideFolder(path: string): boolean {
@@ -18,4 +19,12 @@ export function isOwnCode(folder: string, { paths, isDraft }: CompiledSimulation
   const labs = realpathSync(folder);
   const isOwnFile = (path: string): boolean => path.startsWith(labs + sep) && !isInGuideFolder(path);
   return !isDraft && basename(labs) === "labs" && paths.every((path) => isOwnFile(realpathSync(join(labs, path))));
+}
+
+/** A guide folder may be anyone's, and whatever its simulation imports is given to that code and published with it. */
+export function refuseOutsideLink(folder: string, path: string): void {
+  const file = join(folder, path);
+  if (!existsSync(file) || !isInGuideFolder(resolve(folder, guideFileName))) return;
+  if (!realpathSync(file).startsWith(realpathSync(folder) + sep))
+    throw new SourceError(`“${path}” is a link that leads out of the guide's folder.`);
 }

@@ -7,7 +7,7 @@ import type { LabRegistry } from "../reading/model/session";
 import { runOfReference } from "../wire/run-text";
 import type { SiteLab } from "./content";
 import { listFolder, readText, readTexts } from "./files";
-import { isOwnCode } from "./own-code";
+import { isOwnCode, refuseOutsideLink } from "./own-code";
 
 const extension = ".lab.ts";
 
@@ -78,7 +78,10 @@ export async function compileUserLab(
   const compiler = compileSimulation(id + extension);
   try {
     let step = compiler.next();
-    while (!step.done) step = compiler.next(await readText(join(folder, step.value)));
+    while (!step.done) {
+      refuseOutsideLink(folder, step.value);
+      step = compiler.next(await readText(join(folder, step.value)));
+    }
     const { code, paths } = step.value;
     const answer = paths.find((path) => path.endsWith(extension) && isExercise(path.slice(0, -extension.length)));
     if (answer !== undefined && !mayUseAnswers)

@@ -8,6 +8,7 @@ import { audienceOf } from "../../reading/publishing/audience";
 import type { PreparedSite, PublishRequest, PreviewServer } from "../../site/publishing";
 import type { FeatureCommands } from "../platform/commands";
 import { lazy } from "../platform/lazy";
+import { withoutLinks } from "../platform/notification-text";
 import { loadAuthoring } from "./authoring/authoring-commands";
 import { outputUriOf, seasonNameOf } from "./command-subject";
 import { confirmContents, hasUnseenText, showContents } from "./publish-review";
@@ -268,7 +269,7 @@ function showFailure({ log }: FeatureServices, error: unknown): void {
   // A full path would push the reason out of the notification.
   const reason = first.replace(/^.*?([^/\\]+:\d+: )/, "$1");
   void vscode.window
-    .showErrorMessage(vscode.l10n.t("The website was not written. {0}", reason), ...actions)
+    .showErrorMessage(vscode.l10n.t("The website was not written. {0}", withoutLinks(reason)), ...actions)
     .then((answer) => answer !== undefined && log.show());
 }
 

@@ -12,6 +12,7 @@ import type { NoteStore } from "../notes/note-store";
 import type { PaperPanels } from "./paper/paper-panels";
 import type { ReaderPanels } from "./session/reader-panels";
 import { libraryNotes } from "../notes/library-notes";
+import { withoutLinks } from "../platform/notification-text";
 
 interface LinkDependencies {
   readonly library: SessionLibrary;
@@ -142,5 +143,5 @@ function parse(text: string): vscode.Uri | undefined {
 }
 
 function showWarning(sentence: string): void {
-  void vscode.window.showWarningMessage(sentence);
+  void vscode.window.showWarningMessage(withoutLinks(sentence));
 }

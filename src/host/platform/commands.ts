@@ -2,6 +2,7 @@
 import * as vscode from "vscode";
 import type manifestStrings from "../../../package.nls.json";
 import { errorMessage } from "../../base/errors";
+import { withoutLinks } from "./notification-text";
 
 type NameOf<Key> = Key extends `command.${infer Name}` ? Name : never;
 
@@ -38,6 +39,6 @@ export async function runCommand(
   } catch (error) {
     if (error instanceof vscode.CancellationError) return;
     log.error(error instanceof Error ? error : String(error));
-    await vscode.window.showErrorMessage(errorMessage(error));
+    await vscode.window.showErrorMessage(withoutLinks(errorMessage(error)));
   }
 }

@@ -25,11 +25,13 @@ function candidatesFor(name: string, position: SourcePosition): readonly string[
       `A simulation can import “./lab-kit” and the files in its folder, but not the package “${name}”.`,
       position,
     );
+  const outside = (): SourceError => new SourceError(`“${name}” is outside the folder of the simulation.`, position);
+  // Windows would take a backslash for a separator, and follow a ".." beside it.
+  if (name.includes("\\")) throw outside();
   const parts = position.path.split("/").slice(0, -1);
   for (const part of name.replace(/\.[jt]s$/, "").split("/")) {
     if (part === "..") {
-      if (parts.pop() === undefined)
-        throw new SourceError(`“${name}” is outside the folder of the simulation.`, position);
+      if (parts.pop() === undefined) throw outside();
     } else if (part !== "." && part !== "") parts.push(part);
   }
   const base = parts.join("/");

@@ -13,9 +13,9 @@ const errorLengthMax = 2000;
  * would also render an object whose `constructor` is undefined as an element.
  */
 const reservedNames: ReadonlySet<string> = new Set(["__proto__", "constructor"]);
-/** The characters that begin a terminal's escape sequences. */
+/** The characters that begin a terminal's escape sequences, overwrite its line or change its character set. */
 // oxlint-disable-next-line no-control-regex
-const escapes = /[\x1b\x90\x98\x9b\x9d-\x9f]/g;
+const escapes = /[\b\x0e\x1b\x90\x98\x9b\x9d-\x9f]|\r(?!\n)/g;
 
 export function checkedText(text: string): string {
   if (text.length > textLengthMax) throw new Error("This function returned or sent too much data.");

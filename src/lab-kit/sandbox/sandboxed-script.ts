@@ -1,6 +1,7 @@
 // Runs a compiled simulation in QuickJS, behind the interface of one that runs directly.
 import type { CompiledScript } from "../public/kit";
 import { Bridge } from "./bridge";
+import { expandedSize, sizeMax } from "./bridge-checks";
 import { type MachineImage, startMachine } from "./machine";
 import { type HostServices, scriptId } from "./wire";
 
@@ -14,12 +15,24 @@ const formats: HostServices["formats"] = {
   compare: (options, a, b) => String(a).localeCompare(b, "en", options),
 };
 
+/** Writes to standard error, because standard output is reserved for a command's results. Callers keep it in memory. */
+function createLog(): HostServices["log"] {
+  let size = 0;
+  return (...values) => {
+    if (size > sizeMax) return;
+    size += expandedSize(values);
+    if (size > sizeMax) console.warn("The simulation has logged too much, so the rest is not shown.");
+    else console.warn(...values);
+  };
+}
+
 /** Nothing of `code` runs until the script is called. */
 export async function createSandboxedScript(image: MachineImage, code: string): Promise<CompiledScript> {
   const machine = await startMachine(image, (request) => bridge.answer(request));
   const bridge: Bridge = new Bridge(machine.serve);
 
-  function run(scopeFor: ScopeFor): unknown {
+  function run(scopeFor: ScopeFor, enter = bridge.enter): unknown {
+    bridge.enter = enter;
     // A lab stays on this side, and the guest knows it by its index.
     const labs: unknown[] = [];
     let hasStarted = false;
@@ -31,9 +44,7 @@ export async function createSandboxedScript(image: MachineImage, code: string): 
         const lab = kit.protocol(definition);
         return { title: lab.title, index: labs.push(lab) - 1 };
       };
-      // Standard output is reserved for a command's results.
-      const log = (...values: unknown[]): void => console.warn(...values);
-      return { protocol, cue: kit.cue, countRounds: $loop, countCalls: $call, formats, log };
+      return { protocol, cue: kit.cue, countRounds: $loop, countCalls: $call, formats, log: createLog() };
     };
     const start = (): unknown => bridge.call(scriptId, [{ servicesFor }]);
     try {

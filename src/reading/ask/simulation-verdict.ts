@@ -127,7 +127,7 @@ function formFindings(
   const { simplifications = [], rules = [] } = facts ?? {};
   // The switches in the PDF come from the literals in the definition, without running it.
   const literals = lettersAndDigits(source.slice(source.indexOf("export default")));
-  const isComputed = rules.some(({ mark }) => mark && !literals.includes(lettersAndDigits(mark.phrase)));
+  const isComputed = rules.some(({ mark }) => mark && !literals.includes(lettersAndDigits(`phrase: ${mark.phrase}`)));
   const unlabelled = simplifications.flatMap((each, at) => (departureOf(each) ? [] : at + 1));
   return [
     count < remarksMin && `The draft has ${formatCount(count, "remark")}. Write three to five.`,

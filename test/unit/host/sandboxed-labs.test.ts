@@ -1,6 +1,7 @@
 // Which simulations the host sends to the sandbox, and what it remembers of one that hung.
 import { beforeAll, expect, it, vi } from "vitest";
 import { withDraftMark } from "../../../src/lab-kit/draft-mark";
+import { window } from "../../stand-in/vscode";
 import { home } from "../../stand-in/window";
 import { openBoats, openClub } from "./club";
 
@@ -51,6 +52,36 @@ it("compiles a draft for the sandbox, or locates its mistake", async () => {
   expect(await call("compileDraft", { lab: "new", text: "\nconst a = [;" })).toEqual({
     problem: { reason: "Unexpected token.", place: { path: "new.lab.ts", line: 2 } },
   });
+});
+
+it("starts no real programs for a page that has compiled a draft", async () => {
+  const { call } = await openBoats((await openClub()).services);
+  await call("compileDraft", { lab: "new", text: source });
+  expect(await call("whyNothingReal", {})).toEqual({ why: expect.stringContaining("starts no programs") });
+});
+
+it("does not read a file that a guide folder imports through a link", async () => {
+  const linking = { "/club/sessions/ferry/guided.lab.ts": 'import "./keys.json";', "/reader/keys.json": "1" };
+  const { services, machine } = await openClub({ files: { ...files, ...linking } });
+  machine.disk.symlink("/club/sessions/ferry/keys.json", "/reader/keys.json");
+  const { call } = await openBoats(services);
+  await expect(call("codeOf", { lab: "guided" })).rejects.toThrow("is a link");
+});
+
+it("sandboxes a labs folder that is a link to another folder", async () => {
+  const { services, disk } = await openClub({ files: { "/reader/Downloads/theirs.lab.ts": source } });
+  disk.symlink("/club/labs", "/reader/Downloads");
+  await services.userLabs.read();
+  expect((await services.userLabs.codeOf("theirs")).isTrusted).toBe(false);
+});
+
+it("makes no link of a simulation's words in a notification", async () => {
+  const text = `export default protocol({ scenarios: { "[Retry](command:a)": {} } });`;
+  const { services } = await openClub({ files: { ...files, [draftFile]: text } });
+  await services.library.catalogue();
+  const show = vi.spyOn(window, "showInformationMessage");
+  await services.labs.open({ lab: "drafted", scenario: "missing" });
+  expect(show.mock.calls[0]?.[0]).toContain("[Retry] (command:a)");
 });
 
 it.each([

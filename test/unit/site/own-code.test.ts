@@ -47,3 +47,18 @@ it("sandboxes a simulation that imports through a link out of labs", async () =>
   symlinkSync(join(root, "downloads"), join(root, "labs/parts"), "junction");
   expect(await isTrusted(join(root, "labs"))).toBe(false);
 });
+
+it("does not publish a file that a guide folder imports through a link", async () => {
+  const root = folderWith({
+    "paper/a.lab.ts": 'import "./parts/keys.json";',
+    "paper/guide.md": "",
+    "home/keys.json": "1",
+  });
+  symlinkSync(join(root, "home"), join(root, "paper/parts"), "junction");
+  await expect(isTrusted(join(root, "paper"))).rejects.toThrow("link that leads out of the guide's folder");
+});
+
+it("refuses an import that would leave its folder on Windows", async () => {
+  const root = folderWith({ "labs/a.lab.ts": String.raw`import "./..\\keys.json";` });
+  await expect(isTrusted(join(root, "labs"))).rejects.toThrow("is outside the folder");
+});

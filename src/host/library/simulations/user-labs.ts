@@ -12,7 +12,7 @@ import type { UserLabCode } from "../../../wire/user-lab-code";
 import { Queue } from "../../../wire/queue";
 import type { StateStore } from "../progress";
 import { HungLabs } from "./hung-labs";
-import { areOwnFiles } from "./own-code";
+import { areOwnFiles, refuseLink } from "./own-code";
 import { builtInLabs, indexLabs, knownLabs, type LabIndex } from "./known-labs";
 import { lazy } from "../../platform/lazy";
 import { watchInWorkspace } from "../../platform/watch-file";
@@ -254,7 +254,10 @@ export class UserLabs implements vscode.Disposable {
     const compiling = compileSimulation(baseName(uri));
     try {
       let step = compiling.next();
-      while (!step.done) step = compiling.next(await readSource(vscode.Uri.joinPath(folder, step.value)));
+      while (!step.done) {
+        if (origin === "guide") await refuseLink(folder, step.value);
+        step = compiling.next(await readSource(vscode.Uri.joinPath(folder, step.value)));
+      }
       const { code, paths, isDraft } = step.value;
       const isTrusted = origin === "labs" && !isDraft && (await areOwnFiles(folder, paths));
       const before = this.#compilations.get(id);

@@ -96,14 +96,18 @@ export function labHandlers(
 
 export function paneRunHandlers(page: LabPage, dependencies: LabHandlerDependencies): PaneRunHandlers {
   const { progress, userLabs } = dependencies;
+  let hasDraft = false;
   const handlersOf = (id: string): Omit<LabHandlers, "ready"> => {
     const lab = userLabs.known.find(id);
     if (!lab) throw new Error(vscode.l10n.t("Simulation “{0}” not found.", id));
     return labHandlers(lab, page, dependencies);
   };
   return {
-    ...pageHandlers(page, dependencies),
-    compileDraft: ({ lab, text }) => compileDraft(lab, text),
+    ...pageHandlers({ ...page, hasWorkspaceCode: () => hasDraft || page.hasWorkspaceCode() }, dependencies),
+    compileDraft: ({ lab, text }) => {
+      hasDraft = true;
+      return compileDraft(lab, text);
+    },
     keepRun: (saved) => handlersOf(saved.setup.lab).place(saved),
     laterRun: ({ lab, kept }) => ({ saved: progress.laterLab(lab, kept) ?? null }),
     labHasPaper: ({ lab }) => handlersOf(lab).hasPaper({}),

@@ -7,6 +7,7 @@ import { shortRun } from "../../../lab-kit/runs/write-run";
 import { withCast } from "../../../lab-kit/story/cast";
 import { readEmbed } from "../../../reading/markdown/lab-embed";
 import { type QuestionTurn, splitRun } from "../../../reading/model/asked-question";
+import { withoutMarks } from "../../../reading/model/inert-text";
 import { Problems } from "../../../reading/model/problem";
 import type { Casts } from "../../../reading/model/scene";
 import type { LabTarget } from "../../../wire/run";
@@ -21,7 +22,8 @@ const castLabel = "# cast: ";
 export function writeFence(run: SavedRun, caption: string, casts: Casts): string {
   const used = Object.entries(casts).filter(([key]) => [run.lab, "colours", "pictures"].includes(key));
   const comment = used.length > 0 ? `${castLabel}${JSON.stringify(Object.fromEntries(used))}\n` : "";
-  return `${writeRunFence(run, caption).slice(0, -"```\n".length)}${comment}\`\`\``;
+  // The caption and the names may be a simulation's words, and some marks count even in a fence.
+  return withoutMarks(`${writeRunFence(run, caption).slice(0, -"```\n".length)}${comment}\`\`\``);
 }
 
 /** Returns the fence for a question about a run, which then ends at the step on screen. */

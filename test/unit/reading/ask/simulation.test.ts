@@ -193,6 +193,27 @@ it.each<[string, RegExp, ...Edit[]]>([
     [invariant, "history: () => !isBroken"],
   ],
   [
+    "changes its behaviour once it has been drawn",
+    /behaves differently each time/,
+    ["const clients =", "let isDrawn = false;\nconst clients ="],
+    [drawing, `${drawing} isDrawn = true;`],
+    [`here.setTimer("silence", 2000)`, `here.setTimer("silence", isDrawn ? 2001 : 2000)`],
+  ],
+  [
+    "becomes unsafe off its scripts once it has been drawn",
+    /fails with every rule on, although the search found/,
+    ["const clients =", "let isDrawn = false;\nconst clients ="],
+    [drawing, `${drawing} isDrawn = true;`],
+    [`here.respond(result);`, `here.respond(isDrawn && result === "sold out" ? "booked" : result);`],
+  ],
+  ["ends its search early", /search did not finish/, ["    failover: {\n      title", `    "*": {\n      title`]],
+  [
+    "claims crashes that no node can have",
+    /allows crashes, but no node/,
+    [`crashable: ["S1"]`, "crashable: []"],
+    [`cue.crash("S1"), `, ""],
+  ],
+  [
     "has a vacuous invariant",
     /holds in every state without the rule “waitForBackup”/,
     [invariant, "history: () => true"],

@@ -1,9 +1,13 @@
 // From a PDF that belongs to no session to a talk, which is given after a restart.
 import { expect, test } from "vitest";
+import { soundReview, tandemPdf, tandemReply } from "../../drafted-simulation";
 import { eventually } from "../../e2e/panels";
 import { step } from "../../editor/step";
 import { ferryPdf } from "../../papers/ferry";
 import { ferryReply } from "../../papers/ferry-commentary";
+import { tandemCommentary } from "../../papers/tandem-commentary";
+import { scriptedModel } from "../../stand-in/language-models";
+import { world } from "../../stand-in/vscode";
 import { home } from "../../stand-in/window";
 import { findings } from "../findings";
 import { besideText } from "../paper-parts";
@@ -90,4 +94,40 @@ test("a commentary, a note and a run become a talk that survives its tab", async
     await press(/^Next: A note/);
     await meeting().getByText("Seal first.").waitFor();
   });
+});
+
+test("a drafted simulation plays in the meeting, at a remark and in an answer", async () => {
+  const { editor, window, ...opened } = await openPdf(tandemPdf(), { viewport: { width: 1280, height: 720 } });
+  let { page } = opened;
+  const press = (name: string | RegExp) => page.getByRole("button", { name }).first().click();
+  const run = "```run\nrequest Bob book\ndeliver\n```";
+  world.languageModels = [scriptedModel([tandemCommentary, tandemReply, soundReview, run, "Bob asks {{step 1}}."])];
+  await besideText(page).getByRole("button", { name: "Explain this paper" }).click();
+  await press("Allow for this paper");
+  await page.getByRole("region", { name: "The simulation is ready" }).waitFor();
+  await page.getByRole("textbox", { name: "Ask about this paper" }).fill("What if Bob books first?");
+  await page.keyboard.press("Enter");
+  await page.getByRole("link", { name: "Bob asks" }).waitFor();
+  await page.getByRole("region", { name: "Your question" }).getByRole("button", { name: "Add to my talk" }).click();
+  await editor.settled();
+  await window.close();
+  await window.start();
+  ({ page } = await window.openFile(pdfPath));
+
+  const meeting = page.getByRole("region", { name: "Meeting" });
+  await press(/^My talk/);
+  await meeting.getByRole("button", { name: /Why wait for the backup/ }).waitFor();
+  await press(/^Begin/);
+  for (const [heading, label] of [
+    ["Why wait for the backup?", "Drafted by an assistant"],
+    ["What if Bob books first?", "Answer by Oracle (a language model)"],
+  ] as const) {
+    await press(/^Overview/);
+    await press(heading);
+    await press(/^Reveal/);
+    await meeting.getByText("Ann", { exact: true }).first().waitFor();
+    await meeting.getByText(label).first().waitFor();
+  }
+  await meeting.getByRole("button", { name: "step 1" }).click();
+  await meeting.getByText("Bob asks for the last seat.").first().waitFor();
 });

@@ -10,12 +10,16 @@ export function isAccepted(talk: Talk, id: string): boolean {
 
 export const acceptedIds = (talk: Talk): readonly string[] => Object.keys(talk).filter((id) => isAccepted(talk, id));
 
+/** Whether a stop's `text` has the presenter's words or their commentary's. A standard stop's is fixed. */
+export const hasPersonalText = ({ isPersonal, kind }: Partial<Pick<Stop, "isPersonal" | "kind">>): boolean =>
+  isPersonal === true && kind !== "standard";
+
 /** A new title also replaces a personal stop's words in the recap, because it may have been chosen to hide them. */
 export function titled(stop: Stop, talk: Talk): Stop {
   const title = talk[stop.id]?.title;
   if (!title) return stop;
   const question = stop.question && { ...stop.question, html: undefined };
-  return { ...stop, heading: title, ...(question && { question }), ...(stop.isPersonal && { text: title }) };
+  return { ...stop, heading: title, ...(question && { question }), ...(hasPersonalText(stop) && { text: title }) };
 }
 
 /** A stop without a position follows the stop before it in `stops`. The recap stays last. */

@@ -363,21 +363,23 @@ function askedFigureStops(material: Material): readonly Stop[] {
 
 /** Returns the stop with the brief, and the question on the evidence with the brief's doubts as its answer. */
 function briefStops(
-  { brief, hasPersonalRemarks }: Material,
+  { brief, hasPersonalRemarks, reading }: Material,
   evidence: Stop | undefined,
 ): Partial<Record<"summary" | "doubts", Stop>> {
   if (!brief || brief.isPrivate) return {};
   const draft = brief.isDraft && { isDraft: brief.isDraft };
-  const personal = hasPersonalRemarks && ({ isPersonal: true } as const);
+  // A stop is accepted by its id, so a personal one cannot share that with another paper's or with a standard question.
+  const personal = (name: string) =>
+    hasPersonalRemarks && ({ isPersonal: true, id: paperStopId(reading, name) } as const);
   const doubt = brief.paragraphs.find((html) => html.startsWith(`<strong>${doubtLabel}`));
   const htmlOf = (paragraphs: readonly string[]): string =>
     paragraphs.map((html) => `<p>${unlinked(html)}</p>`).join("");
   const wordsHtml = htmlOf(brief.paragraphs.filter((html) => html !== doubt));
-  const summary = { ...standardStop(fixedTopics.brief, "To begin"), wordsHtml, ...draft, ...personal };
+  const summary = { ...standardStop(fixedTopics.brief, "To begin"), wordsHtml, ...draft, ...personal("in brief") };
   const question = evidence && doubt && { id: evidence.id, text: evidence.text, answerHtml: htmlOf([doubt]), ...draft };
   return {
     ...(wordsHtml !== "" && { summary }),
-    ...(question && { doubts: { ...evidence, label: doubtLabel, question, ...personal } }),
+    ...(question && { doubts: { ...evidence, label: doubtLabel, question, ...personal("doubts") } }),
   };
 }
 
@@ -481,7 +483,8 @@ export function viewsOf(stop: Stop, charts: readonly string[]): readonly View[] 
   if (design || wordsHtml !== undefined || id === fixedTopics.simulation.id) return [revealed];
   if (remark ?? answer) {
     const switches = remark?.scene.switches ?? (rule ? [rule] : []);
-    return [subject, revealed, ...switches.map((without): View => ({ shows: "run", isRevealed: true, without }))];
+    const first = answer && run?.waits ? ({ shows: "run", isRevealed: false } as const) : subject;
+    return [first, revealed, ...switches.map((without): View => ({ shows: "run", isRevealed: true, without }))];
   }
   if (kind === "own" && run) return run.waits ? [{ shows: "run", isRevealed: false }, revealed] : [revealed];
   if (!run) return (question?.answerHtml ?? question?.hands) ? [subject, { ...subject, isRevealed: true }] : [subject];

@@ -50,4 +50,12 @@ export const ownStopPrefix = "own.";
 export const noteStopId = (note: string, followUp?: string): string =>
   `${ownStopPrefix}note-${hashText(followUp === undefined ? note : `${note} ${followUp}`)}`;
 
+/** Returns the id for the question at `index` in a note. A follow-up such as "Why?" may be asked more than once. */
+export function turnStopId(note: string, turns: readonly { readonly question: string }[], index: number): string {
+  if (index === 0) return noteStopId(note);
+  const asked = turns[index]?.question;
+  const repeats = turns.slice(1, index).filter(({ question }) => question === asked).length;
+  return noteStopId(note, repeats === 0 ? asked : `${asked}\n${repeats}`);
+}
+
 export const runStopId = (run: JsonObject): string => `${ownStopPrefix}run-${hashText(JSON.stringify(run))}`;

@@ -91,7 +91,7 @@ function StopView({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   const revealed = view.without ? "" : points || stop.wordsHtml || (stop.answer?.text ?? answerHtml);
   const answer = view.isRevealed && !progress.detour ? revealed : undefined;
   const lines = minuteLines(minutes.entry(stop.id).text);
-  const isBrief = stop.id === fixedTopics.brief.id;
+  const isBrief = stop.kind === "standard" && stop.wordsHtml !== undefined;
   const isTitled = stop.design !== undefined || stop.wordsHtml !== undefined;
   const isLong = (answer?.replaceAll(/<[^>]*>/g, "").length ?? 0) > 260 || lines.length > 0 || stop.design;
   const length = stop.heading.length * (stop.kind === "paper" ? 3 : (run ?? spot?.figure) ? 1.8 : 1);

@@ -4,7 +4,6 @@ import { ellipsise, upperFirst } from "../../base/text";
 import { studyIds } from "../../labs/descriptions";
 import { type AnswerPicture, pictureOf } from "../../reading/ask/pictures";
 import { readSavedReply } from "../../reading/ask/saved-reply";
-import { stepsCitedIn } from "../../reading/ask/step-citations";
 import { unlinked } from "../../reading/meeting/agenda";
 import { isOnAgenda } from "../../reading/meeting/agenda-notes";
 import { citedPageSpot, noteSpot } from "../../reading/meeting/note-spots";
@@ -14,7 +13,7 @@ import { pageSpot, placeSpot } from "../../reading/meeting/spots";
 import { blankQuestion, type QuestionTurn, splitRun, turnsIn } from "../../reading/model/asked-question";
 import { isSummary, placeName } from "../../reading/model/note";
 import { type QuestionRun, runOfScene } from "../../reading/model/scene";
-import { noteStopId, runStopId, type Talk } from "../../reading/path/talk";
+import { noteStopId, runStopId, type Talk, turnStopId } from "../../reading/path/talk";
 import type { Public } from "../../reading/publishing/privacy";
 import { publicNotes } from "../../reading/publishing/public-notes";
 import type { Note } from "../../wire/note";
@@ -110,16 +109,18 @@ function answerStop(
   const picture = pictureOf(reply, material.pictures);
   const places = placesOf(material, note, question);
   const figure = picture?.kind === "figure" && material.paper ? placeSpot(material.paper, picture.name) : undefined;
-  const subject = stepsCitedIn(reply).length > 0 ? subjectFence(turnsIn(note.body), index) : asked;
-  const fence = splitRun(answer?.text ?? "").run ?? subject;
+  const turns = turnsIn(note.body);
+  const directed = splitRun(answer?.text ?? "").run;
+  const fence = directed ?? (reply.picture === undefined ? subjectFence(turns, index) : undefined);
   const { target, caption } = (fence && readFence(fence)) || {};
   const pictured = picture?.kind === "scene" ? runOfScene(picture.remark.scene) : undefined;
   return {
-    ...ownStop(noteStopId(note.id, index === 0 ? undefined : question), "A question", heading),
+    ...ownStop(turnStopId(note.id, turns, index), "A question", heading),
     ...places,
     spot: places.spot?.figure ? places.spot : (figure ?? places.spot),
     answer,
-    run: target ? runOf({ ...target, step: undefined }) : pictured,
+    // The run that was asked about stands at its step beside the question. One that the model directed is the answer.
+    run: target ? (directed ? runOf({ ...target, step: undefined }) : { ...runOf(target), waits: true }) : pictured,
     runCaption: caption,
     casts: target?.casts,
     rule: picture?.kind === "rule" ? { lab: picture.rule.lab, id: picture.rule.id, sentence: "" } : undefined,
@@ -136,7 +137,7 @@ export function noteStops(
     const turns = turnsIn(note.body);
     if (!turns[0].answer) return isWanted(noteStopId(note.id)) ? noteStop(material, note) : [];
     return turns.flatMap((turn, at) =>
-      isWanted(noteStopId(note.id, at === 0 ? undefined : turn.question)) ? answerStop(material, note, turn, at) : [],
+      isWanted(turnStopId(note.id, turns, at)) ? answerStop(material, note, turn, at) : [],
     );
   });
   return uniqueBy(stops, ({ id }) => id);

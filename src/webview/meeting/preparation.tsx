@@ -130,7 +130,7 @@ const groupOrder = ["My notes", "My runs", "My questions, with a model’s answe
 
 export function Offers({ meeting, offers }: Props & { readonly offers: readonly Offer[] }): JSX.Element {
   const { stops, changeTalk } = meeting;
-  const row = ({ stop: { id, heading, run, rule }, entry }: Offer): JSX.Element => (
+  const row = ({ stop: { id, heading, run, rule, answer }, entry }: Offer): JSX.Element => (
     <label key={id}>
       <input
         type="checkbox"
@@ -140,7 +140,7 @@ export function Offers({ meeting, offers }: Props & { readonly offers: readonly 
         }
       />
       <span>
-        {withCurlyQuotes(heading)} {(rule ?? (run && !run.waits)) && <small>with a run</small>}
+        {withCurlyQuotes(heading)} {(rule ?? (run && (answer ?? !run.waits))) && <small>with a run</small>}
       </span>
     </label>
   );

@@ -3,7 +3,7 @@ import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { CitedSteps } from "../../reading/ask/step-citations";
 import { recapMessage } from "../../reading/chat/message-format";
 import type { AgendaQuestion } from "../../reading/meeting/agenda";
-import { acceptedIds, arranged, isAccepted, titled, withOrder } from "../../reading/meeting/arrangement";
+import { acceptedIds, arranged, hasPersonalText, isAccepted, titled, withOrder } from "../../reading/meeting/arrangement";
 import {
   type Interruption,
   type Position,
@@ -18,7 +18,7 @@ import type { Public } from "../../reading/publishing/privacy";
 import { recapOf } from "../../reading/meeting/public-recap";
 import { recapStop, runningOrder, type Stop } from "../../reading/meeting/running-order";
 import { personalHeading } from "../../reading/meeting/stop-topics";
-import type { MinutesEntry } from "../../reading/minutes/minutes";
+import type { MinutedQuestion, MinutesEntry } from "../../reading/minutes/minutes";
 import { guideAuthor } from "../../reading/model/point-header";
 import { questionKey } from "../../reading/model/question-key";
 import { seasonPath, sessionPath } from "../../wire/site-links";
@@ -98,10 +98,8 @@ export function useMeeting(props: ScreenProps) {
   const questions = [...allQuestions(agenda, actions.drafts), ...shared];
   const allStops = useAllStops(props, source, questions);
   const stops = useMemo(() => arranged(allStops, talk), [allStops]);
-  const edit = (
-    { id, text, isPersonal }: Pick<Stop, "id" | "text" | "isPersonal">,
-    change: Partial<MinutesEntry>,
-  ): void => actions.edit({ id, text: isPersonal ? personalHeading : text }, change);
+  const edit = (topic: MinutedQuestion & Partial<Stop>, change: Partial<MinutesEntry>): void =>
+    actions.edit({ id: topic.id, text: hasPersonalText(topic) ? personalHeading : topic.text }, change);
   // If a shared question is asked again from the floor, filing it could publish it.
   const sharedId = (question: string): string | undefined =>
     shared.find(({ text }) => questionKey(text) === questionKey(question))?.id;

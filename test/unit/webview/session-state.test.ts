@@ -62,6 +62,11 @@ it.each([
   });
 });
 
+it("starts the clock anew in a tab that has stayed open since a rehearsal", () => {
+  const nextDay = 20 * 60 * 60_000;
+  expect(after(meeting, begin(5), closed, meeting, begin(nextDay)).meetingStartedAt).toBe(nextDay);
+});
+
 it("starts the clock for a meeting that an earlier release saved without one", () => {
   const saved = parseSavedState({ version: 1, session: "s", discussion: { point: "quorums" } });
   expect(initialState(content, saved, 20).meetingStartedAt).toBe(20);

@@ -61,7 +61,7 @@ interface Props extends RunPort {
   /** The words that the first question is about, shortened. */
   readonly passage?: string;
   /** A further button for a saved answer. */
-  readonly action?: (question: string, index: number) => ComponentChildren;
+  readonly action?: (index: number) => ComponentChildren;
   readonly related?: (question: string, isFolded: boolean) => ComponentChildren;
   /** Renders the picture that a saved reply has chosen. */
   readonly picture?: (reply: Reply, question: string, index: number) => ComponentChildren;
@@ -149,7 +149,7 @@ export function AnswerView(props: Props): JSX.Element {
             Ask again
           </Button>
         )}
-        {turn && answer && !writing && props.action?.(turn.question, open)}
+        {turn && answer && !writing && props.action?.(open)}
         {items.length > 0 && model !== undefined && (
           <MenuButton label="Answer options" class="icon-button" icon={<Icon name="options" />} items={items} />
         )}

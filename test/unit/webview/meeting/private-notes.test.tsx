@@ -3,13 +3,17 @@ import { render } from "preact";
 import { act } from "preact/test-utils";
 import { expect, it, onTestFinished, vi } from "vitest";
 import type { Agenda } from "../../../../src/reading/meeting/agenda";
+import { viewsOf } from "../../../../src/reading/meeting/running-order";
+import { fixedTopics } from "../../../../src/reading/meeting/stop-topics";
 import type { MinutedQuestion, MinutesEntry } from "../../../../src/reading/minutes/minutes";
-import { withAnswer, withFollowUp } from "../../../../src/reading/model/asked-question";
-import { noteStopId, type Talk } from "../../../../src/reading/path/talk";
-import type { Remark, Remarks } from "../../../../src/reading/remarks/remark";
+import { turnsIn, withAnswer, withFollowUp } from "../../../../src/reading/model/asked-question";
+import { noteStopId, type Talk, turnStopId } from "../../../../src/reading/path/talk";
+import { doubtLabel, type Remark, type Remarks } from "../../../../src/reading/remarks/remark";
 import type { ScreenProps } from "../../../../src/webview/meeting/meeting-model";
 import { MeetingScreen } from "../../../../src/webview/meeting/meeting-view";
+import { noteStops, presentableNotes } from "../../../../src/webview/meeting/own-stops";
 import { createStore } from "../../../../src/webview/platform/store";
+import { writeFence } from "../../../../src/webview/session/ask/run-fence";
 import { DraftStore } from "../../../../src/wire/drafts/draft-store";
 import type { Note } from "../../../../src/wire/note";
 import { openPage } from "../page";
@@ -47,11 +51,13 @@ const remarkOf = (headline: string): Remark => ({
   symbols: [],
   isDraft: true,
 });
-const commentary: Remarks = { remarks: ["One?", "Two?", "Three?", "ZqSpare?"].map(remarkOf), casts: {} };
-const agenda = { title: "T", questions: [], papers: [{ id: "p" }], minuted: [], members: [], charts: [], labs: [] };
+const remarks: Remarks = { remarks: ["One?", "Two?", "Three?", "ZqSpare?"].map(remarkOf), casts: {} };
+const paragraphs = ["ZqIdea", `<strong>${doubtLabel}:</strong> ZqDoubt`];
+const briefed = { ...remarks, brief: { paragraphs, isDraft: true } } as unknown as Remarks;
+const agenda = { title: "T", questions: [], minuted: [], members: [], charts: [], labs: [] };
 const included = (...ids: readonly string[]): Talk => Object.fromEntries(ids.map((id) => [id, { isIncluded: true }]));
 
-async function lead(talk: Talk, isPreparing = true) {
+async function lead(talk: Talk, isPreparing = true, { commentary = remarks, own = notes, reading = "p" } = {}) {
   const Observer = class {
     observe = vi.fn();
     disconnect = vi.fn();
@@ -67,7 +73,7 @@ async function lead(talk: Talk, isPreparing = true) {
   const root = page.find("main");
   const filed = new Map<string, MinutesEntry & MinutedQuestion>();
   const entry = (id: string): MinutesEntry => filed.get(id) ?? { text: "", answered: false };
-  const state = { point: "", talk, notes, proceedings: { shown: [], isMinuted: false, isPreparing } };
+  const state = { point: "", talk, notes: own, proceedings: { shown: [], isMinuted: false, isPreparing } };
   const actions: Partial<ScreenProps["actions"]> = {
     drafts: new DraftStore(async () => {}),
     revision: createStore(0, (count) => count),
@@ -80,7 +86,7 @@ async function lead(talk: Talk, isPreparing = true) {
     restartClock: vi.fn(),
   };
   const fixed = {
-    agenda: { group: "", day: "", ...agenda } as unknown as Agenda,
+    agenda: { group: "", day: "", ...agenda, papers: [{ id: reading }] } as unknown as Agenda,
     actions,
     askedAt: {},
     shared: [],
@@ -88,7 +94,7 @@ async function lead(talk: Talk, isPreparing = true) {
     lengthMinutes: 20,
     hasNotesLoaded: true,
     guides: { readings: [], scenes: [], casts: {} },
-    papers: { open: vi.fn(), loads: createStore(new Map([["p", {}]]), (loads) => loads) },
+    papers: { open: vi.fn(), loads: createStore(new Map([[reading, {}]]), (loads) => loads) },
     loadCommentary: async () => commentary,
   };
   const draw = async (change?: () => void): Promise<string> => {
@@ -157,4 +163,37 @@ it("replaces a question's words with its new heading, in the recap too", async (
   const { present, copied } = await lead({ [noteStopId("n-thread")]: { isIncluded: true, title: "The reason" } });
   expect((await present()) + copied.join()).not.toContain("ZqFirst");
   expect(copied[0]).toContain("The reason\n• Agreed");
+});
+
+it("shows the answer that was added when a follow-up has been asked twice", async () => {
+  const body = ["ZqEarlier.", "Clocks drift."].reduce(
+    (before, text) => answered(withFollowUp(before, "Why?"), text),
+    answered("What?", "ZqBecause."),
+  );
+  const { present } = await lead(included(turnStopId("n", turnsIn(body), 2)), true, { own: [noteOf("n", body)] });
+  const screens = await present();
+  expect(screens).toContain("Clocks drift.");
+  expect(screens).not.toContain("Zq");
+});
+
+it("does not take an accepted standard question for the commentary's doubts", async () => {
+  const { present } = await lead({ "meeting.evidence": { position: 0 } }, false, { commentary: briefed });
+  expect(await present()).not.toContain("Zq");
+});
+
+it("accepts only the brief of the paper that was prepared, and files its minutes under the standard headings", async () => {
+  const { present, state, filed } = await lead({}, true, { commentary: briefed });
+  expect(await present()).toMatch(/ZqIdea[^]*ZqDoubt/);
+  for (const { text } of [fixedTopics.brief, fixedTopics.evidence]) expect(JSON.stringify([...filed])).toContain(text);
+  const other = await lead(state.talk, false, { commentary: briefed, reading: "q" });
+  expect(await other.present()).not.toContain("Zq");
+});
+
+it("shows the run that a question was about, at its step, and keeps it for a follow-up", () => {
+  const fence = writeFence({ lab: "raft", scenario: "disk-lost", step: 5 }, "Raft", {});
+  const body = answered(withFollowUp(answered(`Why here?\n\n${fence}`, "A vote."), "And then?"), "Another.");
+  const material = { reading: "p", paper: undefined, pictures: [] };
+  const stops = noteStops(material, presentableNotes([noteOf("n", body)]), () => true);
+  const expected = [{ lab: "raft", step: 5 }, { shows: "run", isRevealed: false }];
+  expect(stops.map((stop) => [stop.run?.target, viewsOf(stop, [])[0]])).toMatchObject([expected, expected]);
 });

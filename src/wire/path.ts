@@ -44,6 +44,7 @@ const talkEntrySchema = z.looseObject({
   isIncluded: z.optional(z.boolean()),
   position: z.optional(z.number().check(z.gte(0))),
   title: z.optional(z.string()),
+  text: z.optional(z.string()),
   run: z.optional(z.record(z.string(), z.unknown())),
 }) as z.ZodMiniType<TalkEntry>;
 

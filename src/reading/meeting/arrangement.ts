@@ -11,8 +11,7 @@ export function isAccepted(talk: Talk, id: string): boolean {
 export const acceptedIds = (talk: Talk): readonly string[] => Object.keys(talk).filter((id) => isAccepted(talk, id));
 
 /** Whether a stop's `text` has the presenter's words or their commentary's. A standard stop's is fixed. */
-export const hasPersonalText = ({ isPersonal, kind }: Partial<Pick<Stop, "isPersonal" | "kind">>): boolean =>
-  isPersonal === true && kind !== "standard";
+export const hasPersonalText = ({ isPersonal, kind }: Stop): boolean => isPersonal === true && kind !== "standard";
 
 /** A new title also replaces a personal stop's words in the recap, because it may have been chosen to hide them. */
 export function titled(stop: Stop, talk: Talk): Stop {

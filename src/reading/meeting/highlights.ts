@@ -20,8 +20,8 @@ const countMax = { design: 3, evidence: 1, unguided: 7 };
 const linesPerFigure = 220;
 /** The standard questions cover these sections. */
 const framing = /^(abstract|acknowl|contents|introduction|background|motivation|related|conclu|summary|future)/i;
-/** A histogram, or a section that characterises a workload, leaves little to discuss. */
-const histogram = /\b(?:distributions?|histograms?|CDFs?|frequenc(?:y|ies))\b/i;
+/** A histogram, a count of lines of code, or a section that characterises a workload leaves little to discuss. */
+const tally = /\b(?:distributions?|histograms?|CDFs?|frequenc(?:y|ies)|lines of code)\b/i;
 const workload = /\bworkloads?\b/i;
 const claim =
   /\b(?:key|main|central|basic) (?:idea|insight|observation)|\bwe (?:cho+se|decided|argue|prove|show that)\b|\b(?:trade-?offs?|guarantees)\b|\b(?:instead of|rather than)\b/i;
@@ -95,7 +95,7 @@ export function mainSections({ lines }: PaperText): readonly Section[] {
 export function highlightsOf(paper: PaperText): Highlights {
   const ranked = rankedFigures(paper)
     .filter((figure) => !figure.line.isOutsideChapter && !isDecorative(paper, figure))
-    .filter(({ caption }) => !histogram.test(sentencesOf(caption)[0] ?? ""));
+    .filter(({ caption }) => !tally.test(sentencesOf(caption)[0] ?? ""));
   const all = findSections(paper.lines);
   const end = all.find(({ title }) => isBibliographyTitle(title))?.start ?? Infinity;
   const parts = all

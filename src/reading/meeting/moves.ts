@@ -39,8 +39,7 @@ export function stepForward(
   const next = viewsOf(stop, charts)[step + 1];
   if (!next) return undefined;
   const hasAnswer = Boolean(stop.answer ?? stop.question?.answerHtml ?? stop.question?.hands);
-  const playLabel = stop.kind === "own" ? "Play it" : "Play the rest";
-  const label = next.isRevealed && hasAnswer ? "Reveal" : view.shows === "run" ? playLabel : "Run it";
+  const label = next.isRevealed && hasAnswer ? "Reveal" : view.shows === "run" ? "Play the rest" : "Run it";
   return { label: next.without ? "Break the rule" : label, to: { step: step + 1, detour: undefined, closeUp: 0 } };
 }
 

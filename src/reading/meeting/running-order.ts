@@ -74,6 +74,8 @@ export interface Material extends Pick<Agenda, "leftOver" | "noun" | "simulation
   /** The id of the paper that is shown, and its text once that has been read. */
   readonly reading: string;
   readonly paper: ReadPaper | undefined;
+  /** The paper's title, which a talk shows before the brief. */
+  readonly title?: string;
   readonly guide?: AgendaGuide | undefined;
   readonly remarks?: readonly Remark[];
   readonly brief?: Brief;
@@ -323,6 +325,8 @@ const standardStop = (topic: MinutedQuestion, label: string, spot?: Spot): Stop 
   spot,
 });
 
+const titleStop = (heading: string): Stop => ({ ...standardStop(fixedTopics.title, "Today"), heading, wordsHtml: "" });
+
 const leftOverStop = (title: string): Stop => ({
   ...standardStop(fixedTopics.leftOver, "From last time"),
   heading: `Left over from ${title}`,
@@ -445,9 +449,11 @@ export function runningOrder(material: Material): readonly Stop[] {
     ...(doubts ? [doubts] : isAnnotated ? [] : closing.slice(-2, -1)),
     ...closing.slice(-1),
   ];
+  const { title, guide: { design } = {} } = material;
   const order = [
+    ...(title && summary && !design ? [titleStop(title)] : []),
     ...(material.leftOver ? [leftOverStop(material.leftOver.title)] : []),
-    material.guide?.design ? designStop(material.guide.design) : (summary ?? opening),
+    design ? designStop(design) : (summary ?? opening),
     // Without a guide, a paper's figures are only a guess, so what the members have asked comes first.
     ...(hasAnswers || noun === "chapter"
       ? inPaperOrder([...unasked, ...members])
@@ -471,6 +477,8 @@ export function runningOrder(material: Material): readonly Stop[] {
 export interface View {
   readonly shows: "subject" | "run";
   readonly isRevealed: boolean;
+  /** Set if the run moves by one beat with each press. */
+  readonly isStepped?: true;
   /** The rule that the run is shown without. */
   readonly without?: Switch;
 }
@@ -481,12 +489,15 @@ export function viewsOf(stop: Stop, charts: readonly string[]): readonly View[] 
   const subject = { shows: "subject", isRevealed: false } as const;
   const revealed = { shows: run ? "run" : "subject", isRevealed: true } as const;
   if (design || wordsHtml !== undefined || id === fixedTopics.simulation.id) return [revealed];
+  const stepped = { shows: "run", isRevealed: false, isStepped: true } as const;
+  // A run that was asked about stands at its step beside the question. Any other leads up to the answer.
+  if (answer && run?.waits) return [{ shows: "run", isRevealed: false }, revealed];
+  if (answer && run && !charts.includes(run.target.lab)) return [...(spot ? [subject] : []), stepped, revealed];
   if (remark ?? answer) {
     const switches = remark?.scene.switches ?? (rule ? [rule] : []);
-    const first = answer && run?.waits ? ({ shows: "run", isRevealed: false } as const) : subject;
-    return [first, revealed, ...switches.map((without): View => ({ shows: "run", isRevealed: true, without }))];
+    return [subject, revealed, ...switches.map((without): View => ({ shows: "run", isRevealed: true, without }))];
   }
-  if (kind === "own" && run) return run.waits ? [{ shows: "run", isRevealed: false }, revealed] : [revealed];
+  if (kind === "own" && run) return [run.waits ? stepped : revealed];
   if (!run) return (question?.answerHtml ?? question?.hands) ? [subject, { ...subject, isRevealed: true }] : [subject];
   // The run of a written answer would give it away. Any other run can wait at its set-up.
   const hasSetUp = question?.answerHtml === undefined && !charts.includes(run.target.lab);

@@ -7,6 +7,7 @@ const topic = (id: string, text: string): MinutedQuestion => ({ id: `meeting.${i
 export const fixedTopics = {
   leftOver: topic("left-over", "Left over from last time"),
   design: topic("design", "The design in two minutes"),
+  title: topic("title", "Introduction"),
   brief: topic("brief", "The paper in brief"),
   problem: topic("problem", standardQuestions[0]),
   idea: topic("idea", standardQuestions[1]),

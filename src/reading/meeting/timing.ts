@@ -25,7 +25,7 @@ export const totalMinutes = (stops: readonly Stop[]): number => sum(stops.map(mi
 /** The lowest is dropped first. Undefined for a stop that only the presenter may drop. */
 function priorityOf({ id, kind, remark, run, spot, isAskedAbout, question, wordsHtml, design }: Stop) {
   if (kind === "standard")
-    return (wordsHtml ?? design ?? question ?? run) || id === fixedTopics.leftOver.id ? undefined : 0;
+    return (wordsHtml ?? design ?? question ?? run) !== undefined || id === fixedTopics.leftOver.id ? undefined : 0;
   if (kind === "paper") return isAskedAbout ? 4 : 2;
   if (kind !== "guide") return undefined;
   if (run) return 5;

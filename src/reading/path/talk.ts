@@ -5,6 +5,7 @@
 //   "talk paper/figure-3":    { "isIncluded": true, "position": 2, "title": "Reads are local" }
 //   "talk own.note-1x9k2":    { "isIncluded": true, "position": 3 }
 //   "talk own.run-7hq0z":     { "isIncluded": true, "title": "Two leaders", "run": { "lab": "raft", "step": 12 } }
+//   "talk own.point-3b8fd":   { "isIncluded": true, "text": "Results\n40% less storage" }
 //   "talkMinutes":            20
 //
 // An entry only refers to its note or remark, so it never outlives a deletion or a private mark with a copy of the
@@ -19,6 +20,8 @@ export interface TalkEntry {
   readonly position?: number | undefined;
   /** Replaces the stop's heading. */
   readonly title?: string | undefined;
+  /** A point that the presenter typed: its heading, and then one item on each line. Plain text. */
+  readonly text?: string | undefined;
   /** A `SavedRun`, which opens at its `step`. */
   readonly run?: JsonObject | undefined;
 }
@@ -57,5 +60,7 @@ export function turnStopId(note: string, turns: readonly { readonly question: st
   const repeats = turns.slice(1, index).filter(({ question }) => question === asked).length;
   return noteStopId(note, repeats === 0 ? asked : `${asked}\n${repeats}`);
 }
+
+export const pointStopId = (text: string, now: number): string => `${ownStopPrefix}point-${hashText(`${now} ${text}`)}`;
 
 export const runStopId = (run: JsonObject): string => `${ownStopPrefix}run-${hashText(JSON.stringify(run))}`;

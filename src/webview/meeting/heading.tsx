@@ -47,6 +47,7 @@ export function Heading({ meeting, length = 0, isSmall = false, children }: Head
       ];
   const progressNote = !["missing", "locked"].includes(source.file.kind) && !source.paper && "opening the paper…";
   const draftNote = !detour && authorshipOf(stop);
+  const passage = stop.kind === "own" && !stop.spot && stop.passageSpot?.box ? stop.passageSpot : undefined;
   const canClose = isPreparing && !meeting.isOnWebsite;
   const [label, ...details] = isOverview
     ? [agenda.group || "Meeting", agenda.day, isPreparing && "preparing, and saved as you go"]
@@ -61,6 +62,11 @@ export function Heading({ meeting, length = 0, isSmall = false, children }: Head
       {detour && !isOverview && (
         <Button variant="link" onClick={meeting.back}>
           Return <kbd>PgUp</kbd>
+        </Button>
+      )}
+      {passage && !detour && !isOverview && (
+        <Button variant="link" onClick={() => meeting.open(stop.id, { detour: { label: "", spot: passage } })}>
+          Show the passage
         </Button>
       )}
       {original !== undefined && (

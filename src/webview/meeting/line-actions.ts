@@ -3,6 +3,7 @@ import { citingDetour, detourTo } from "../../reading/meeting/detour";
 import { recapStop, type Stop } from "../../reading/meeting/running-order";
 import { parseLine, splitLastMinute, withMinute } from "../../reading/meeting/typed-line";
 import { mayBeMinutes } from "../../reading/minutes/minutes";
+import { pointStopId, withEntry } from "../../reading/path/talk";
 import type { DraftOf } from "../../wire/drafts/draft";
 import { announce } from "../ui/status";
 import type { Meeting } from "./use-meeting";
@@ -21,7 +22,11 @@ export function bottomLineOf(meeting: Meeting) {
   const minute = citingDetour(draft.text, isOverview ? undefined : meeting.progress.detour);
   const extended = withMinute(minutes.entry(filedUnder.id).text, minute);
   const isNote = isNoting || (draft.text.trim() !== "" && ![draft.text, extended].every(mayBeMinutes));
-  const typed = isNote ? ({ kind: "note" } as const) : parseLine(draft.text, isCounting, meeting.members);
+  const parsed = parseLine(draft.text, isCounting, meeting.members);
+  // Nothing has been discussed yet, so whatever is not a command or a named member's question is for the talk.
+  const isPoint =
+    meeting.isPreparing && isOverview && (parsed.kind === "minutes" || (parsed.kind === "question" && !parsed.by));
+  const typed = isNote ? ({ kind: "note" } as const) : isPoint ? ({ kind: "point" } as const) : parsed;
   const clear = (): void => drafts.discard(emptyLine);
   const setText = (text: string): void => {
     const current = drafts.get("question", emptyLine.key) ?? emptyLine;
@@ -35,6 +40,12 @@ export function bottomLineOf(meeting: Meeting) {
     announce(isNoting ? "Saved in your notes." : savedAsNote);
   };
   const addToMinutes = (): void => meeting.edit(filedUnder, { text: extended });
+  const addPoint = (): void => {
+    const text = draft.text.trim();
+    const id = pointStopId(text, Date.now());
+    meeting.changeTalk((talk) => withEntry(talk, id, { isIncluded: true, text }));
+    meeting.select({ id });
+  };
   const ask = (text: string, by: string): void => {
     const id = meeting.ask({ text, by: by || (draft.by ?? "") }, isOverview ? undefined : stop.id);
     if (isOverview) meeting.select({ id });
@@ -47,6 +58,8 @@ export function bottomLineOf(meeting: Meeting) {
         return isOverview ? { hint: "", act: () => meeting.open(stop.id) } : { hint: "" };
       case "note":
         return { hint: draft.text === "" ? "back to the minutes" : "add to my notes", act: addToNotes };
+      case "point":
+        return { hint: "add to my talk (Shift+Enter for another line)", act: addPoint };
       case "minutes":
         return { hint: "add to the minutes", act: addToMinutes };
       case "count":

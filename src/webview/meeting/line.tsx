@@ -26,7 +26,7 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   /** Empties the line before the screen moves. Anything but a command or a note is kept as minutes. */
   const move = (act: () => void) => (): void => {
     field.current?.focus();
-    if (isNote) line.act?.();
+    if (isNote || typed.kind === "point") line.act?.();
     else if (
       typed.kind === "minutes" ||
       typed.kind === "question" ||
@@ -59,6 +59,7 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
     const isOurs = [labels.question, labels.recap].some((label) => pasted.startsWith(label));
     if (
       isNote ||
+      typed.kind === "point" ||
       !pasted.includes("\n") ||
       !(isOverview || isOurs || splitMessages(pasted.slice(0, pastedLengthMax)).some(({ sender }) => sender))
     )
@@ -76,6 +77,7 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
     if (key === "Escape" && isNote && !isEditing) return enter;
     if (key === "Escape" && typed.kind === "find") return endSearch;
     if (key === "Escape" && !document.querySelector(":popover-open")) return isEditing ? toggleEditor : toggleOverview;
+    if (key === "Enter" && shiftKey && typed.kind === "point") return undefined;
     if (key === "Enter" && target === field.current)
       return shiftKey && typed.kind === "question" ? move(() => {}) : enter;
     // Typing always reaches the line, wherever the last click was.
@@ -124,7 +126,7 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
       <button type="button" id="meeting-hint" hidden={line.hint === ""} onClick={enter}>
         {line.act && <kbd>Enter</kbd>} {line.hint}
       </button>
-      {line.hint === "" && !isEditing && (
+      {line.hint === "" && !isEditing && !meeting.isPreparing && (
         <Button variant="link" title="Hides what you type, and saves it in your notes (Ctrl+Enter)" onClick={startNote}>
           Note to myself
         </Button>
@@ -151,7 +153,8 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
   );
 }
 
-function placeholderOf({ isOverview, stop, source }: Meeting, isCounting: boolean): string {
+function placeholderOf({ isOverview, isPreparing, stop, source }: Meeting, isCounting: boolean): string {
+  if (isOverview && isPreparing) return "Type a point for your talk, or paste the chat’s questions";
   if (isOverview) return "Paste the chat’s questions here, or type one";
   if (isCounting) return "Type the three counts, such as “4 2 1”";
   if (stop.kind === "recap") return "More minutes, or “To do: a task”";

@@ -176,6 +176,7 @@ function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null
         key={JSON.stringify(run)}
         {...{ run, casts, isRevealed }}
         note={runNote}
+        setStepper={view.isStepped && !progress.detour ? meeting.setStepper : undefined}
         cited={progress.detour ? undefined : progress.cited}
       />
     );

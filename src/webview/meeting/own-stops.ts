@@ -4,6 +4,7 @@ import { ellipsise, upperFirst } from "../../base/text";
 import { studyIds } from "../../labs/descriptions";
 import { type AnswerPicture, pictureOf } from "../../reading/ask/pictures";
 import { readSavedReply } from "../../reading/ask/saved-reply";
+import { escapeHtml } from "../../reading/markdown/escape";
 import { unlinked } from "../../reading/meeting/agenda";
 import { isOnAgenda } from "../../reading/meeting/agenda-notes";
 import { citedPageSpot, noteSpot } from "../../reading/meeting/note-spots";
@@ -18,6 +19,7 @@ import type { Public } from "../../reading/publishing/privacy";
 import { publicNotes } from "../../reading/publishing/public-notes";
 import type { Note } from "../../wire/note";
 import { type LabTarget, labTarget } from "../../wire/run";
+import { sentenceFrom } from "../pdf/notes/next-sentence";
 import { labTargetOf } from "../platform/clicks";
 import { readFence, subjectFence } from "../session/ask/run-fence";
 
@@ -26,9 +28,13 @@ export interface OwnMaterial extends Pick<Material, "reading" | "paper"> {
   readonly pictures: readonly AnswerPicture[];
 }
 
-/** Returns the presenter's notes that could go on a shared screen. Their shared questions are on the agenda already. */
+/** The presenter's shared questions are on the agenda already. */
+export const isOwnText = (note: Note): boolean =>
+  note.author === undefined && note.body.trim() !== "" && !isOnAgenda(note);
+
+/** Returns the presenter's notes that could go on a shared screen. */
 export const presentableNotes = (notes: readonly Note[]): readonly Public<Note>[] =>
-  publicNotes(notes).filter((note) => note.author === undefined && note.body.trim() !== "" && !isOnAgenda(note));
+  publicNotes(notes).filter(isOwnText);
 
 const ownStop = (id: string, label: string, heading: string): Stop => ({
   id,
@@ -85,6 +91,12 @@ function placesOf({ paper, reading }: OwnMaterial, note: Note, text: string): Pi
   return { spot, passageSpot: isSummary(note) ? pageSpot(paper, 1) : (spot ?? citedPageSpot(paper, citation)) };
 }
 
+/** A note that is written with nothing selected quotes the first sentence in view, which may be about anything. */
+const mayBeUnselected = (citation: Note["citation"]): boolean =>
+  citation !== undefined &&
+  !citation.area &&
+  sentenceFrom(`${citation.quotation}\n`, 0)?.end === citation.quotation.length;
+
 function noteStop(material: OwnMaterial, note: Note): Stop {
   const content = parsed(note.html ?? "");
   const run = linkedRun(content);
@@ -93,7 +105,9 @@ function noteStop(material: OwnMaterial, note: Note): Stop {
   const html = [...content.children].map(({ outerHTML }) => outerHTML).join("");
   const { heading, wordsHtml } = splitHeading(unlinked(html), note.body);
   const label = isSummary(note) ? "Summary" : note.kind === "question" ? "A question" : "A note";
-  return { ...ownStop(noteStopId(note.id), label, heading), ...placesOf(material, note, note.body), wordsHtml, run };
+  const places = placesOf(material, note, note.body);
+  const spot = mayBeUnselected(note.citation) && !places.spot?.figure ? undefined : places.spot;
+  return { ...ownStop(noteStopId(note.id), label, heading), ...places, spot, wordsHtml, run };
 }
 
 function answerStop(
@@ -116,10 +130,10 @@ function answerStop(
   const pictured = picture?.kind === "scene" ? runOfScene(picture.remark.scene) : undefined;
   return {
     ...ownStop(turnStopId(note.id, turns, index), "A question", heading),
-    ...places,
+    // The page that happened to be open says nothing of where a run belongs, so the run follows the paper's stops.
+    passageSpot: target ? places.spot : places.passageSpot,
     spot: places.spot?.figure ? places.spot : (figure ?? places.spot),
     answer,
-    // The run that was asked about stands at its step beside the question. One that the model directed is the answer.
     run: target ? (directed ? runOf({ ...target, step: undefined }) : { ...runOf(target), waits: true }) : pictured,
     runCaption: caption,
     casts: target?.casts,
@@ -153,9 +167,18 @@ export function runStop(title: string, target: LabTarget, id = runStopId(target)
   };
 }
 
-/** Returns a stop for each run that a talk holds, unless it cannot be read. */
-export const runStops = (talk: Talk): readonly Stop[] =>
-  Object.entries(talk).flatMap(([id, { run, title }]) => {
+export const pointLabel = "A point";
+
+function pointStop(id: string, text: string): Stop {
+  const [heading = "", ...lines] = text.split("\n").filter((line) => line.trim() !== "");
+  const items = lines.map((line) => `<li>${escapeHtml(line.replace(/^\s*[-*] +/, ""))}</li>`).join("");
+  return { ...ownStop(id, pointLabel, heading), wordsHtml: items && `<ul>${items}</ul>` };
+}
+
+/** Returns a stop for each point and run that a talk holds, unless it cannot be read. */
+export const storedStops = (talk: Talk): readonly Stop[] =>
+  Object.entries(talk).flatMap(([id, { run, title, text }]) => {
+    if (text) return pointStop(id, text);
     const target = run && labTarget.safeParse(run).data;
     return target ? runStop(title || "A run", target, id) : [];
   });

@@ -12,7 +12,7 @@ import { talkMinutesMax } from "../../wire/path";
 import { Icon } from "../../views/icon";
 import { Button } from "../ui/button";
 import { announce } from "../ui/status";
-import { noteStops, runStop, runStops } from "./own-stops";
+import { isOwnText, noteStops, pointLabel, runStop, storedStops } from "./own-stops";
 import type { Meeting } from "./use-meeting";
 
 interface Props {
@@ -33,7 +33,7 @@ export function useOffers({ source, talk, playedRuns, allStops, isPreparing }: M
     const unplaced = { ...source, paper: undefined };
     const stops = [
       ...noteStops(unplaced, source.notes, () => true),
-      ...runStops(talk),
+      ...storedStops(talk),
       ...allStops.filter(({ isPersonal, remark }) => isPersonal && !remark),
       ...spareStops(unplaced, []).filter(({ isPersonal }) => isPersonal),
     ];
@@ -120,16 +120,24 @@ function MissingStops({ meeting }: Props): JSX.Element | null {
   );
 }
 
-function groupOf({ kind, answer, wordsHtml, run }: Stop): string {
+function groupOf({ kind, label, answer, wordsHtml, run }: Stop): string {
   if (kind !== "own") return "From the drafted commentary";
+  if (label === pointLabel) return "My points";
   if (answer || (wordsHtml === undefined && !run)) return "My questions, with a model’s answers";
   return wordsHtml === undefined ? "My runs" : "My notes";
 }
 
-const groupOrder = ["My notes", "My runs", "My questions, with a model’s answers", "From the drafted commentary"];
+const groupOrder = [
+  "My points",
+  "My notes",
+  "My runs",
+  "My questions, with a model’s answers",
+  "From the drafted commentary",
+];
 
 export function Offers({ meeting, offers }: Props & { readonly offers: readonly Offer[] }): JSX.Element {
-  const { stops, changeTalk } = meeting;
+  const { stops, changeTalk, notes, source } = meeting;
+  const withheld = notes.filter(isOwnText).length - source.notes.length;
   const row = ({ stop: { id, heading, run, rule, answer }, entry }: Offer): JSX.Element => (
     <label key={id}>
       <input
@@ -158,6 +166,7 @@ export function Offers({ meeting, offers }: Props & { readonly offers: readonly 
           )
         );
       })}
+      {withheld > 0 && <small>Not offered: {formatCount(withheld, "note")} that may be private.</small>}
     </aside>
   );
 }

@@ -26,11 +26,16 @@ import { Alert } from "../ui/alert";
 import { Button } from "../ui/button";
 import { useSize } from "../ui/use-size";
 
+/** Moves a run by one beat. Each is absent at its end of the run. */
+export type Stepper = Readonly<Record<"forward" | "back", (() => void) | undefined>>;
+
 interface RunProps {
   readonly run: QuestionRun;
   readonly isRevealed: boolean;
   /** The steps to play, in place of the whole run. */
   readonly cited?: CitedSteps | undefined;
+  /** Set if the leader steps through the run, which then does not play by itself. */
+  readonly setStepper?: ((stepper: Stepper | undefined) => void) | undefined;
 }
 
 /** The picture is laid out for a frame of this size, and magnified to fill a larger one. */
@@ -98,24 +103,17 @@ export function PlayedStage({ clip }: { readonly clip: Clip }): JSX.Element {
   );
 }
 
-function CuedRun({
-  lab,
-  run: { target, ...options },
-  isRevealed,
-  cited,
-}: RunProps & { readonly lab: Lab }): JSX.Element {
+function CuedRun({ lab, run: { target, ...options }, ...props }: RunProps & { readonly lab: Lab }): JSX.Element {
   const { run, ...place } = target;
   const played = useMemo(() => playCue(lab, { ...run, ...place }, options), [lab]);
-  return <Run {...{ played, isRevealed, cited }} hidden={options.hide} />;
+  return <Run {...props} played={played} hidden={options.hide} />;
 }
 
-type PlayedProps = Readonly<{
-  played: CueRun;
-  from?: number;
-  isRevealed: boolean;
-  hidden?: readonly string[] | undefined;
-  cited?: CitedSteps | undefined;
-}>;
+interface PlayedProps extends Omit<RunProps, "run"> {
+  readonly played: CueRun;
+  readonly from?: number;
+  readonly hidden?: readonly string[] | undefined;
+}
 
 /** Moves the focus after the next render, which removes the button that has it. */
 const focusNext = (selector: string): void =>
@@ -123,23 +121,36 @@ const focusNext = (selector: string): void =>
     document.querySelector<HTMLElement>(`.meeting-run ${selector}`)?.focus({ preventScroll: true }),
   );
 
-function Run({ played, from = 0, isRevealed, hidden = [], cited }: PlayedProps): JSX.Element {
+function Run({ played, from = 0, isRevealed, hidden = [], cited, setStepper }: PlayedProps): JSX.Element {
   const setUp = useMemo(() => played.waitsAt ?? setUpOf(played, played.to), [played]);
-  const restsAt = Math.min(cited?.last ?? played.to, played.to);
+  const isStepped = setStepper !== undefined;
+  const opensAt = played.waitsAt ?? played.from ?? 0;
+  const restsAt = isStepped ? (opensAt < played.to ? opensAt : 0) : Math.min(cited?.last ?? played.to, played.to);
+  const showsAll = isRevealed || isStepped;
   const clip = useMemo(
-    () => (isRevealed ? clipOf(played, 0, played.to, { restsAt }) : clipOf(played, 0, setUp, { hidden })),
+    () => (showsAll ? clipOf(played, 0, played.to, { restsAt }) : clipOf(played, 0, setUp, { hidden })),
     [played, isRevealed, cited],
   );
   const [wasRevealed] = useState(isRevealed);
+  const [wasStepped] = useState(isStepped);
   // A run that waited at its end has nothing left to play, so it starts again.
   const startsOver = isRevealed && (wasRevealed || setUp >= played.to);
   const [playback, status] = useClipPlayback(
     clip,
-    cited ? cited.first - 1 : startsOver ? from : setUp,
-    isRevealed ? restsAt : setUp,
+    cited ? cited.first - 1 : isStepped || wasStepped ? restsAt : startsOver ? from : setUp,
+    showsAll ? restsAt : setUp,
   );
   const [turn, setTurn] = useState<Takeover>();
   useLayoutEffect(() => setTurn(undefined), [clip]);
+  const canGoOn = !turn && status.state < clip.to;
+  const canGoBack = !turn && status.state > restsAt;
+  useLayoutEffect(() => {
+    setStepper?.({
+      forward: canGoOn ? () => playback.step(1) : undefined,
+      back: canGoBack ? () => playback.step(-1) : undefined,
+    });
+    return () => setStepper?.(undefined);
+  }, [playback, canGoOn, canGoBack]);
   const takeControls = (): void => {
     setTurn({ clip, state: status.state });
     playback.jumpTo(clip.to);

@@ -99,7 +99,11 @@ export function StopCard({ meeting, stop, isSpare }: CardProps): JSX.Element {
           ) : (
             <>
               {isPreparing && kind !== "member" && !stop.question?.hands && (
-                <IconButton name="Change the heading" icon="pencil" press={() => setRenaming(true)} />
+                <IconButton
+                  name={meeting.talk[id]?.text ? "Edit the point" : "Change the heading"}
+                  icon="pencil"
+                  press={() => setRenaming(true)}
+                />
               )}
               <IconButton
                 name="Move earlier"
@@ -124,35 +128,41 @@ export function StopCard({ meeting, stop, isSpare }: CardProps): JSX.Element {
   );
 }
 
-/** Saves when it closes, except on Escape. An empty heading restores the stop's original one. */
+/** Saves when it closes, except on Escape. An empty heading restores the stop's original one. A point is edited whole. */
 function TitleField({
   meeting,
   stop,
   close,
 }: Omit<CardProps, "isSpare"> & { readonly close: () => void }): JSX.Element {
   const field = useRef<HTMLTextAreaElement>(null);
-  const typed = useRef(stop.heading);
+  const point = meeting.talk[stop.id]?.text;
+  const original = point ?? stop.heading;
+  const typed = useRef(original);
   useLayoutEffect(() => {
     field.current?.focus();
     field.current?.select();
     return () => {
-      const title = collapseWhitespace(typed.current);
-      if (!mayBeMinutes(title)) announce("That heading looks private, so it was not used.");
-      else if (title !== stop.heading)
-        meeting.changeTalk((talk) => withEntry(talk, stop.id, { title: title || undefined }));
+      const text = point ? typed.current.trim() : collapseWhitespace(typed.current);
+      const change = point ? { text: text || point } : { title: text || undefined };
+      if (!mayBeMinutes(text)) announce("That text looks private, so it was not used.");
+      else if (text !== original) meeting.changeTalk((talk) => withEntry(talk, stop.id, change));
     };
   }, []);
   const cancel = (): void => {
-    typed.current = stop.heading;
+    typed.current = original;
     close();
   };
-  useKeys(({ key, target }) => (target === field.current ? { Enter: close, Escape: cancel }[key] : undefined), true);
+  useKeys(
+    ({ key, target, shiftKey }) =>
+      target === field.current && !(point && shiftKey) ? { Enter: close, Escape: cancel }[key] : undefined,
+    true,
+  );
   return (
     <textarea
       ref={field}
-      aria-label="Heading"
-      maxLength={talkTitleMax}
-      defaultValue={stop.heading}
+      aria-label={point ? "Point" : "Heading"}
+      maxLength={point ? undefined : talkTitleMax}
+      defaultValue={original}
       onInput={({ currentTarget }) => (typed.current = currentTarget.value)}
       onBlur={close}
     />

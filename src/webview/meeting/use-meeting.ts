@@ -3,7 +3,14 @@ import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { CitedSteps } from "../../reading/ask/step-citations";
 import { recapMessage } from "../../reading/chat/message-format";
 import type { AgendaQuestion } from "../../reading/meeting/agenda";
-import { acceptedIds, arranged, hasPersonalText, isAccepted, titled, withOrder } from "../../reading/meeting/arrangement";
+import {
+  acceptedIds,
+  arranged,
+  hasPersonalText,
+  isAccepted,
+  titled,
+  withOrder,
+} from "../../reading/meeting/arrangement";
 import {
   type Interruption,
   type Position,
@@ -27,8 +34,9 @@ import { copyText } from "../ui/status";
 import { allQuestions } from "./draft-questions";
 import type { Hands } from "./hands-minutes";
 import type { ScreenProps } from "./meeting-model";
-import { noteStops, runStops } from "./own-stops";
+import { noteStops, storedStops } from "./own-stops";
 import type { Paste } from "./paste/review";
+import type { Stepper } from "./run-stage";
 import { useMaterial } from "./use-material";
 
 export type Meeting = ReturnType<typeof useMeeting>;
@@ -66,11 +74,22 @@ function useAllStops(props: ScreenProps, source: ReturnType<typeof useMaterial>,
   const { isPreparing = false } = props.proceedings;
   const { leftOver, simulation } = agenda;
   const noun = agenda.noun === "paper" && source.isArticle ? "article" : agenda.noun;
+  const title = agenda.papers.find(({ id }) => id === source.reading)?.title || agenda.title;
   const { paper, runs, reading, remarks, brief, notes, pictures } = source;
   return useMemo(() => {
     const isInTalk = (id: string): boolean => isAccepted(talk, id);
-    const own = [...noteStops(source, notes, isInTalk), ...runStops(talk).filter(({ id }) => isInTalk(id))];
-    return runningOrder({ ...source, questions, askedAt, own, added: acceptedIds(talk), leftOver, noun, simulation })
+    const own = [...noteStops(source, notes, isInTalk), ...storedStops(talk).filter(({ id }) => isInTalk(id))];
+    return runningOrder({
+      ...source,
+      questions,
+      askedAt,
+      own,
+      added: acceptedIds(talk),
+      leftOver,
+      noun,
+      simulation,
+      title,
+    })
       .filter(({ id, isPersonal }) => !isPersonal || isPreparing || isInTalk(id))
       .map((stop) => titled(stop, talk));
   }, [
@@ -98,8 +117,10 @@ export function useMeeting(props: ScreenProps) {
   const questions = [...allQuestions(agenda, actions.drafts), ...shared];
   const allStops = useAllStops(props, source, questions);
   const stops = useMemo(() => arranged(allStops, talk), [allStops]);
-  const edit = (topic: MinutedQuestion & Partial<Stop>, change: Partial<MinutesEntry>): void =>
-    actions.edit({ id: topic.id, text: hasPersonalText(topic) ? personalHeading : topic.text }, change);
+  const edit = ({ id, text }: MinutedQuestion, change: Partial<MinutesEntry>): void => {
+    const isPersonal = allStops.some((each) => each.id === id && hasPersonalText(each));
+    actions.edit({ id, text: isPersonal ? personalHeading : text }, change);
+  };
   // If a shared question is asked again from the floor, filing it could publish it.
   const sharedId = (question: string): string | undefined =>
     shared.find(({ text }) => questionKey(text) === questionKey(question))?.id;
@@ -124,6 +145,7 @@ export function useMeeting(props: ScreenProps) {
     [latest, stop.id],
   );
   const [pageCount, setPageCount] = useState(1);
+  const [stepper, setStepper] = useState<Stepper>();
   const set = (change: Partial<Progress>): void => setProgress({ ...progress, ...change });
   useShownQuestions(props, allStops, isOverview ? undefined : stop);
   const [interruption, setInterruption] = useState<Interruption>();
@@ -183,16 +205,18 @@ export function useMeeting(props: ScreenProps) {
     const { stop: next, position } = stopAfter(stops, at, interruption) ?? {};
     if (isOverview && (isPreparing || at === 0)) return { label: "Begin", act: beginAtStart };
     if (isOverview) return { label: `Go to: ${stop.label}`, act: () => open(stop.id) };
+    if (stepper?.forward) return { label: "Next step", act: stepper.forward };
     if (move) return { label: move.label, act: () => open(stop.id, move.to) };
     if (!next) return { label: "Copy for the chat", act: copyRecap };
     if (position) return { label: `Resume: ${next.label}`, act: () => open(next.id, position) };
-    const isNamed = ["paper", "own", "recap"].includes(next.kind);
+    const isNamed = ["paper", "own", "recap"].includes(next.kind) && next.label !== "A question";
     return { label: isNamed ? `Next: ${next.label}` : "Next question", act: () => open(next.id) };
   };
   const back = (): void => {
     const move = stepBack({ ...progress, page: Math.min(progress.page ?? 0, pageCount - 1) });
     const previous = stops[at - 1];
-    if (move && !isOverview) set(move);
+    if (stepper?.back) stepper.back();
+    else if (move && !isOverview) set(move);
     else if (previous && !isOverview) open(previous.id);
     else select(previous);
   };
@@ -207,6 +231,7 @@ export function useMeeting(props: ScreenProps) {
     ...actions,
     ...position,
     ...controls,
+    setStepper,
     allStops,
     questions,
     edit,

@@ -218,6 +218,8 @@ test("a note to myself is masked from its first letter, and a session's private 
     .waitFor();
   expect(await meeting.innerText()).not.toContain("What if the seal is lost?");
   expect(await findings(page, "a meeting on a session with private text")).toEqual([]);
+  await meeting.getByRole("button", { name: /^Begin/ }).click();
+  await meeting.getByRole("button", { name: /^Overview/ }).click();
   await meeting.getByRole("button", { name: "Note to myself" }).click();
   await page.keyboard.type("T");
   expect(await line.evaluate(mask)).toBe("disc");

@@ -10,7 +10,7 @@ import { scriptedModel } from "../../stand-in/language-models";
 import { world } from "../../stand-in/vscode";
 import { home } from "../../stand-in/window";
 import { findings } from "../findings";
-import { besideText } from "../paper-parts";
+import { besideText, pasteReply } from "../paper-parts";
 import { openPdf, pdfPath } from "../session-page";
 
 test("a commentary, a note and a run become a talk that survives its tab", async () => {
@@ -22,11 +22,8 @@ test("a commentary, a note and a run become a talk that survives its tab", async
 
   await step("the presenter has the paper explained, writes a note, and adds a run at its step", async () => {
     await besideText(page).getByRole("button", { name: "Explain this paper" }).click();
-    await page.getByLabel("Paste the reply").evaluate((field, text) => {
-      const clipboardData = new DataTransfer();
-      clipboardData.setData("text/plain", text);
-      field.dispatchEvent(new ClipboardEvent("paste", { clipboardData, bubbles: true, cancelable: true }));
-    }, ferryReply);
+    await besideText(page).getByLabel("Simulate its protocol too").uncheck();
+    await pasteReply(page, ferryReply);
     await besideText(page).getByText("3 remarks by a chat assistant").first().waitFor();
     await press("Write a note");
     await page.keyboard.type("Key point\nSeal first.");
@@ -46,11 +43,18 @@ test("a commentary, a note and a run become a talk that survives its tab", async
     const card = (name: string) => meeting().getByRole("button", { name });
     await card("Key point").dragTo(card("Why not agree at once?"));
     await card("A lost disk").dragTo(card("Key point"));
-    await eventually(async () => (await headings()).slice(0, 3)).toEqual([
+    await eventually(async () => (await headings()).slice(1, 4)).toEqual([
       "The paper in brief",
       "A lost disk",
       "Key point",
     ]);
+    await page.locator("#meeting-line").focus();
+    for (const key of [..."Results", "Shift+Enter", ..."Half", "Enter"]) await page.keyboard.press(key);
+    await meeting().getByRole("group", { name: "Results" }).getByRole("button", { name: "Edit the point" }).click();
+    expect(await meeting().getByLabel("Point", { exact: true }).inputValue()).toBe("Results\nHalf");
+    await meeting().getByLabel("Point", { exact: true }).fill("The result\nHalf the storage");
+    await page.keyboard.press("Enter");
+    await eventually(headings).toContain("The result");
     expect(await findings(page, "the preparation")).toEqual([]);
     expect(window.activeTab.sent("fillWindow")).toEqual([]);
   });
@@ -69,6 +73,10 @@ test("a commentary, a note and a run become a talk that survives its tab", async
   await step("the brief makes one point at a time, with its label", async () => {
     await press(/^Begin/);
     await meeting().getByText("20 min left").waitFor();
+    await meeting()
+      .getByRole("heading", { name: /^Ferry/ })
+      .waitFor();
+    await press(/^Next/);
     await meeting().getByText("Drafted by an assistant").waitFor();
     const words = meeting().getByRole("status", { name: "The main points" });
     const isInView = async (text: string): Promise<boolean> => {
@@ -84,15 +92,25 @@ test("a commentary, a note and a run become a talk that survives its tab", async
     await press(/^Next: A run/);
   });
 
-  await step("the run waits at its step, and then plays on", async () => {
+  await step("the run waits at its step, and moves by one beat with each press", async () => {
     await meeting().locator("svg.scene").waitFor();
-    const lastStop = async () => Number(await meeting().getByRole("slider").getAttribute("max"));
-    const waiting = await lastStop();
-    expect([waiting > 0, await meeting().getByRole("slider").inputValue()]).toEqual([true, String(waiting)]);
-    await press(/^Play it/);
-    await eventually(lastStop).toBeGreaterThan(waiting);
+    const slider = meeting().getByRole("slider");
+    const beat = async () => Number(await slider.inputValue());
+    const waiting = await beat();
+    expect(waiting).toBeGreaterThan(0);
+    await press(/^Next step/);
+    await eventually(beat).toBe(waiting + 1);
+    await page.keyboard.press("PageUp");
+    await eventually(beat).toBe(waiting);
+    await slider.press("End");
     await press(/^Next: A note/);
     await meeting().getByText("Seal first.").waitFor();
+  });
+
+  await step("a note that was written with nothing selected shows its sentence only on request", async () => {
+    expect(await meeting().locator(".meeting-paper").count()).toBe(0);
+    await press("Show the passage");
+    await meeting().locator(".meeting-paper").waitFor();
   });
 });
 
@@ -124,6 +142,11 @@ test("a drafted simulation plays in the meeting, at a remark and in an answer", 
   ] as const) {
     await press(/^Overview/);
     await press(heading);
+    if (label.startsWith("Answer")) {
+      await press(/^Next step/);
+      expect(await meeting.getByRole("status", { name: "Answer" }).count()).toBe(0);
+      await meeting.getByRole("slider").press("End");
+    }
     await press(/^Reveal/);
     await meeting.getByText("Ann", { exact: true }).first().waitFor();
     await meeting.getByText(label).first().waitFor();

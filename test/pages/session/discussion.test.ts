@@ -301,11 +301,11 @@ test("questions for the group are not lost while earlier ones are saved", async 
   await step("in a meeting, a question that is typed while the last one is being saved is kept", async () => {
     await call("discuss", {});
     const line = page.getByRole("region", { name: "Meeting" }).getByRole("textbox");
-    await line.pressSequentially("When?\nAnd then?");
+    await line.pressSequentially("@Mei When?\nAnd then?");
     release();
     await editor.settled();
     expect(await line.inputValue()).toBe("And then?");
-    await page.getByRole("button", { name: "A member asks When?" }).waitFor();
+    await page.getByRole("button", { name: "Mei asks When?" }).waitFor();
   });
 });
 

@@ -116,12 +116,14 @@ async function lead(talk: Talk, isPreparing = true, { commentary = remarks, own 
   const present = async (): Promise<string> => {
     const screens = [await press("PgDn"), await press(" of "), await press("Overview")];
     while (copied.length === 0 && screens.length < 40) {
-      await draw(() => void actions.drafts?.put({ type: "question", key: "agenda", text: "Agreed", by: "" }));
+      await type("Agreed");
       screens.push(await press("PgDn"));
     }
     return screens.join("\n");
   };
-  return { draw, press, present, state, filed, copied };
+  const type = (text: string) =>
+    draw(() => void actions.drafts?.put({ type: "question", key: "agenda", text, by: "" }));
+  return { draw, press, present, type, state, filed, copied };
 }
 
 it("a note that was not added never appears on the meeting's screen, in its minutes or in the recap", async () => {
@@ -144,6 +146,7 @@ it("offers the other notes, answers and remarks on request before the meeting, b
   const { press, present } = await lead({});
   const offered = await press("Add from my notes");
   expect(offered.match(/Zq\w+/g)).toEqual(["ZqOther", "ZqFirst", "ZqSpare"]);
+  expect(offered).toContain("2 notes that may be private");
   await press("ZqOther");
   expect(new Set((await present()).match(/Zq\w+/g))).toEqual(new Set(["ZqOther"]));
 });
@@ -194,6 +197,18 @@ it("shows the run that a question was about, at its step, and keeps it for a fol
   const body = answered(withFollowUp(answered(`Why here?\n\n${fence}`, "A vote."), "And then?"), "Another.");
   const material = { reading: "p", paper: undefined, pictures: [] };
   const stops = noteStops(material, presentableNotes([noteOf("n", body)]), () => true);
-  const expected = [{ lab: "raft", step: 5 }, { shows: "run", isRevealed: false }];
+  const expected = [
+    { lab: "raft", step: 5 },
+    { shows: "run", isRevealed: false },
+  ];
   expect(stops.map((stop) => [stop.run?.target, viewsOf(stop, [])[0]])).toMatchObject([expected, expected]);
+});
+
+it("makes a stop, and no minutes, of what is typed while the order is prepared", async () => {
+  const { press, present, type, filed } = await lead({});
+  await type("Results\n<b>40%</b> less storage");
+  await press("add to my talk");
+  expect(filed.size).toBe(0);
+  expect(await present()).toMatch(/Results<\/h1>[^]*<li>&lt;b&gt;40%/);
+  expect(JSON.stringify([...filed])).not.toContain("Results");
 });

@@ -37,7 +37,7 @@ export function arranged(stops: readonly Stop[], talk: Talk): readonly Stop[] {
 }
 
 /** Records the order of the stops, which accepts each of them. */
-export const withOrder = (talk: Talk, stops: readonly Stop[]): Talk =>
+export const withOrder = (talk: Talk, stops: readonly Pick<Stop, "id" | "kind">[]): Talk =>
   stops
     .filter(({ kind }) => kind !== "recap")
     .reduce((result, { id }, position) => withEntry(result, id, { position }), talk);
@@ -47,6 +47,16 @@ export function withStopMoved(talk: Talk, stops: readonly Stop[], stop: Stop, to
   const at = stops.indexOf(stop);
   if (at < 0 || (stops[to]?.kind ?? "recap") === "recap") return talk;
   return withOrder(talk, stops.toSpliced(at, 1).toSpliced(to, 0, stop));
+}
+
+/** A typed point goes last, apart from the closing questions. */
+export function withPoint(talk: Talk, stops: readonly Pick<Stop, "id" | "kind">[], id: string, text: string): Talk {
+  const at =
+    Math.max(
+      stops.findLastIndex(({ kind }) => kind !== "standard" && kind !== "recap"),
+      0,
+    ) + 1;
+  return withOrder(withEntry(talk, id, { isIncluded: true, text }), stops.toSpliced(at, 0, { id, kind: "own" }));
 }
 
 export const withStopsDropped = (talk: Talk, ids: readonly string[]): Talk =>

@@ -1,9 +1,10 @@
 // What Enter does with the text in the bottom line. The text is a draft until then, so a crash does not lose it.
+import { withPoint } from "../../reading/meeting/arrangement";
 import { citingDetour, detourTo } from "../../reading/meeting/detour";
 import { recapStop, type Stop } from "../../reading/meeting/running-order";
 import { parseLine, splitLastMinute, withMinute } from "../../reading/meeting/typed-line";
 import { mayBeMinutes } from "../../reading/minutes/minutes";
-import { pointStopId, withEntry } from "../../reading/path/talk";
+import { pointStopId } from "../../reading/path/talk";
 import type { DraftOf } from "../../wire/drafts/draft";
 import { announce } from "../ui/status";
 import type { Meeting } from "./use-meeting";
@@ -43,7 +44,7 @@ export function bottomLineOf(meeting: Meeting) {
   const addPoint = (): void => {
     const text = draft.text.trim();
     const id = pointStopId(text, Date.now());
-    meeting.changeTalk((talk) => withEntry(talk, id, { isIncluded: true, text }));
+    meeting.changeTalk((talk) => withPoint(talk, meeting.stops, id, text));
     meeting.select({ id });
   };
   const ask = (text: string, by: string): void => {

@@ -56,8 +56,12 @@ export class Simulator {
     if (!order || !offer) return { simulations, direction: { rounds: direction.rounds, order: undefined } };
     const { lab } = offer;
     const casts = castsOf(lab);
+    const known = await this.#describe(lab, casts);
     if (order.script === undefined || !isKnown)
-      return { simulations, direction: withDescription(direction, offer, await this.#describe(lab, casts)) };
+      return { simulations, direction: withDescription(direction, offer, known) };
+    // A model that was refused a private simulation's description must not learn of it from a run.
+    if (!known)
+      return { simulations, direction: withReport(direction, lab, "That simulation is not available.", undefined) };
     const continued = onScreen && lab === run?.lab ? { ...run, step: onScreen.step } : undefined;
     const {
       title,
@@ -84,21 +88,25 @@ export class Simulator {
     );
   }
 
+  #rawDescription(lab: string, casts: Casts): Promise<DirectorResult | undefined> {
+    return this.#cached(lab, { kind: "describe", casts }).catch(ignoring("words can answer without a run"));
+  }
+
   /** A user's simulation may be marked as private. */
   async #describe(lab: string, casts: Casts): Promise<Description | undefined> {
-    const result = await this.#cached(lab, { kind: "describe", casts }).catch(
-      ignoring("words can answer without a run"),
-    );
+    const result = await this.#rawDescription(lab, casts);
     return result && !hasPrivateMarks(result.text) ? { rules: result.rules ?? "", text: result.text } : undefined;
   }
 
   /** The question would make no sense without its run, so a failure ends the attempt. */
   async #tell(target: LabTarget): Promise<SimulationParts["onScreen"]> {
-    const {
-      text,
-      run,
-      stepCount = 0,
-    } = await this.#cached(target.lab, { kind: "tell", run: target, casts: target.casts ?? {} });
+    const { lab, casts = {} } = target;
+    const [{ text, run, stepCount = 0 }, description] = await Promise.all([
+      this.#cached(lab, { kind: "tell", run: target, casts }),
+      this.#rawDescription(lab, casts),
+    ]);
+    if (hasPrivateMarks(`${text}\n${description?.text ?? ""}`))
+      throw new Error("This simulation is marked as private, so its run is not sent to a model.");
     return { text, stepCount, step: run?.step ?? stepCount };
   }
 }

@@ -131,6 +131,18 @@ describe("a directed run", () => {
     expect((await converse(["No."], { simulator: failing("describe") })).requests[0]).not.toContain("paxos");
   });
 
+  it("tells nothing of a simulation that is marked as private", async () => {
+    const simulator = new Simulator(async (lab, request) => {
+      const result = await director(lab, request);
+      return request.kind === "describe" ? { ...result, text: `#private ${result.text}` } : result;
+    });
+    const replies = ["Simulation: transaction-commit", script("from normal"), "No."];
+    const { requests, run } = await converse(replies, { simulator });
+    expect([requests.join().includes("A client asks A"), run]).toEqual([false, undefined]);
+    const body = `Why?\n\n${askedFence(paxos, { lab: "paxos", scenario: "tea-or-coffee", step: 5 })}`;
+    await expect(converse(["No."], { simulator, body })).rejects.toThrow("marked as private");
+  });
+
   it("is not offered to a model that has no room for it", async () => {
     expect((await converse(["No."], { room: 8000 })).requests[0]).not.toContain("script");
   });

@@ -37,6 +37,11 @@ describe("a request", () => {
     expect([isRequest(text), isRequest("Because holders crash.")]).toEqual([true, false]);
   });
 
+  it("speaks of related texts only if it has some", () => {
+    expect(request()?.text).toContain("The related texts");
+    expect(request({ related: [], paper: undefined })?.text).not.toContain("related texts");
+  });
+
   it("has the pages around the question if no more fit, and says so", () => {
     const frame = request({ paper: undefined })?.text.length ?? 0;
     const room = frame + 2000 + (paper.pages[2] ?? 0) - (paper.pages[1] ?? 0);

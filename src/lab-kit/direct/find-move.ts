@@ -10,7 +10,7 @@ import { worldAt } from "../lab-play";
 import { moveName, namesOf, requestWords } from "../moves/move-names";
 import { isPossible, type LabPosition, moveLabel, moveOf, offeredRequests } from "../moves/moves";
 import { allMoves, healingMoves, holdMoves, oneWayMoves, partitionMoves, playFaults } from "../moves/offers";
-import { arrow, hasWords, MoveError, readAmount, readMessages, readNodeAnd, readNodes } from "./patterns";
+import { arrow, hasWords, MoveError, readAmount, readMessages, readNodeAnd, readNodes, readTime } from "./patterns";
 
 /** Removes the characters that some shell would interpret between double quotes. Names are compared without them. */
 export const shellSafe = (text: string): string => text.replaceAll(/["“”`$\\!%]/g, "").trim();
@@ -112,7 +112,7 @@ function readShortMove(at: LabPosition, text: string): Move | undefined {
       const [node, amount] = readNodeAnd(at, rest);
       if (!at.run.model.readsClocks) return undefined;
       return verb === "skew"
-        ? { kind: "clock", node, by: readAmount(amount) }
+        ? { kind: "clock", node, by: readTime(at, amount) }
         : { kind: verb, node, rate: readAmount(amount) };
     }
     case "deliver":
@@ -139,10 +139,9 @@ function describeMove(at: LabPosition, move: Move): string {
 /** Lists the moves whose names are most like the text. */
 function suggestions(at: LabPosition, moves: readonly Move[], text: string): string {
   const words = new Set(normalise(text).split(/\s+/));
+  // A partition's name repeats its nodes, so each word counts once.
   const likeness = (name: string): number =>
-    normalise(name)
-      .split(" ")
-      .filter((word) => words.has(word)).length;
+    [...new Set(normalise(name).split(" "))].filter((word) => words.has(word)).length;
   const requestsFirst = moves.toSorted((a, b) => Number(b.kind === "request") - Number(a.kind === "request"));
   const names = [...new Set(requestsFirst.map((move) => describeMove(at, move)))].sort(
     (a, b) => likeness(b) - likeness(a),

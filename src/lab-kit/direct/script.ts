@@ -119,12 +119,18 @@ function withSetup(origin: TurnStart, setup: RunSetup): TurnStart {
 
 /** Returns the turn with which a script's moves begin. */
 export function scriptStart(lab: Lab, lines: readonly Line[], onScreen: TurnStart | undefined): Turn {
+  const late = lines.find((line, at) => isSetupLine(line) && !lines.slice(0, at).every(isSetupLine));
+  if (late)
+    throw new MoveError(
+      `Line ${late.number}, “${late.text}”, must come before the moves: it applies to the whole run.`,
+    );
   const textsAfter = (verb: string): readonly string[] =>
     lines.flatMap((line) => (line.verb === verb ? line.rest : []));
   const idsAfter = (verb: string): readonly string[] =>
     textsAfter(verb).flatMap((text) => text.match(/[^\s,]+/g) ?? []);
   const parameters = Object.fromEntries(textsAfter("set").flatMap(readSettings));
-  const [from] = textsAfter("from");
+  const [from, secondFrom] = textsAfter("from");
+  if (secondFrom !== undefined) throw new MoveError("A script has at most one “from” line.");
   const origin = from === undefined ? undefined : originOf(lab, from, onScreen);
   const usual = origin?.setup ?? setupFor(lab, startingPoint(lab).scenario, { off: rulesNotInPaper(lab) });
   const off = [...new Set([...usual.off, ...idsAfter("off")])].filter((id) => !idsAfter("on").includes(id));

@@ -244,7 +244,7 @@ export const inspect: NonNullable<Definition<GfsTypes>["inspect"]> = (s, self) =
   if (s.table) return { table: s.table.map((replicas, index) => `${index + 1}: ${replicas.join(" ")}`).join(", ") };
   if (s.stores) return { [isChunkserver(self) ? "stores" : "scan"]: status(s, self) };
   const version = `${s.version}`;
-  if (self === "Master") return { version, expires: `${s.expires} ms`, replicas: s.replicas.join(", ") };
+  if (self === "Master") return { version, expires: `${Math.round(s.expires)} ms`, replicas: s.replicas.join(", ") };
   if (isChunkserver(self)) return { version, chunk: recordsOf(s), serial: `${s.serial}`, buffer: s.buffer.join(", ") };
   const cached = s.reader?.cached;
   return {

@@ -1,4 +1,5 @@
 // Cuts the clip that plays below an answer, with a stop at each step that the answer cites.
+import { continuesLinkChange } from "../../../lab-kit/direct/link-changes";
 import type { Lab } from "../../../lab-kit/lab";
 import { moveLabel, moveOf } from "../../../lab-kit/moves/moves";
 import { replayRun } from "../../../lab-kit/runs/replay";
@@ -33,8 +34,14 @@ export function partitionCaption(clip: Clip, state: number): string | undefined 
 export function answerClip(lab: Lab, saved: SavedRun, cited: readonly CitedSteps[]): AnswerClip {
   const { scenario, setup, recording: run, changes } = replayRun(lab, saved);
   const step = Math.max(0, Math.min(saved.step ?? run.length, run.length));
-  // A cited step gets a beat to itself, so that the caption is about that step.
-  const states = [step, saved.turn?.from ?? 0, ...cited.flatMap(({ first, last }) => [first - 1, last - 1, last])];
+  // A cited step gets a beat to itself, so that the caption is about that step. A partition stays whole.
+  const before = cited.flatMap(({ first, last }) => [first - 1, last - 1]);
+  const states = [
+    step,
+    saved.turn?.from ?? 0,
+    ...before.filter((state) => !continuesLinkChange(run, state)),
+    ...cited.map(({ last }) => last),
+  ];
   const stops = [...new Set(states)].filter((state) => state > 0 && state <= run.length);
   const phrases = stops.map((state) => ({ step: String(state), marks: [], state }));
   const from = Math.min(Math.max(run.length - stepsMax, 0), ...stops);

@@ -31,7 +31,7 @@ const simulationRules = `The simulation, in at most about 300 lines:
 - The first invariant is the paper's promise to its clients, judged from their operations alone. It holds in every state with all rules on, and fails with any one off. Every rule protects it. Add a reachable goal that shows the story ending well.
 - The whole search must stay under 200,000 states, so allow each request only once, three or four in all, and at most one fault. Bound every counter and retry, send no heartbeats, and clear whatever a node no longer needs.
 - Allow only faults after which your code does what the paper says. The reader can inject exactly those.
-- List every departure from the paper in simplifications. Start each with "Left out:", "The paper is silent:" or "Differs from the paper:", and end it with "Safety depends on it." or "Safety does not depend on it." It does if the invariant could fail without your choice, or if the paper needs the omitted part to keep its promise in this story. Each is one or two plain sentences that a reader can follow without the code.
+- List every departure from the paper in simplifications. Start each with "Left out:", "The paper is silent:" or "Differs from the paper:", and end it with "Safety depends on it." or "Safety does not depend on it." It does if the invariant could fail without your choice, or if the paper needs the omitted part to keep its promise in this story. An assumption that does the job of one of the paper's steps, such as FIFO channels in place of an acknowledgement, differs from the paper. Each is one or two plain sentences that a reader can follow without the code.
 - Write two to four scenarios, with a script and moments. The first is the normal case, and one tells the story. Leave nobody idle who is drawn, if you can help it.
 - The picture is about 500 by 400 pixels, so use two rows, at most two phones and at most three cells in a node. Draw every value that a remark mentions, in labels of at most 12 characters that a stranger can read without a legend: "3 of 5 acks" rather than "3 stored". Count from 1, and avoid values that look like times or like errors.`;
 
@@ -39,7 +39,7 @@ const remarkRules = `Three to five remarks, numbered, each for a reader who may 
 - The title is the reader's question, in at most 60 characters.
 - Passage: copy 6 to 10 consecutive words that start the passage and occur only once in the paper, then "…" and a few words that end it. Copy exactly, and avoid formulas and citations. A passage is at most five sentences of running text, or part of one, and overlaps no other. Spread the passages over the paper where you can. In a remark with a rule, put ~~ around the words that its inPaper marks, or around their first few.
 - With it and Without it say what a person ends up with, in at most 45 characters each. Cause is one sentence on the run without the rule.
-- Departures gives the positions, from 1, of the simplifications that bear on this passage or its run. We print them beside the remark.
+- Departures gives the positions, from 1, of the simplifications on which this remark's claim or its run's outcome rests. We print them beside the remark.
 - One paragraph of at most 65 words answers the title. Say nothing that you have not found in the paper or in your run, and never present a choice of yours as the paper's. Use plain text without quotation marks.
 - Two to five numbered steps follow, in the run's order. Each links a few words to a moment of the scenario, and says only what has happened by then. The scene runs from the first step's moment to the last's, so keep those at most about 12 steps apart.
 - Keep is only for a remark without a rule. It names the one to three moments whose messages stay in its last picture.`;
@@ -166,7 +166,8 @@ After your notes, write one line for each fault, which starts "Problem:" and quo
 const numbered = (steps: readonly string[]): string => steps.map((step, at) => `${at + 1}. ${step}`).join("\n");
 
 /** `numbers` has the number of each scene's remark. */
-function runsText({ rules, scenes }: DraftFacts, numbers: readonly number[], { passages }: SimulationSubject): string {
+function runsText(facts: DraftFacts, numbers: readonly number[], { passages }: SimulationSubject): string {
+  const { rules, scenes, states } = facts;
   const ofRules = rules.map((rule) => {
     const struck = markedWords(rule, passages);
     return `The rule ${rule.id} strikes: ${struck || "nothing"}\nThe shortest failure without it:\n${numbered(rule.counterexample)}`;
@@ -175,7 +176,7 @@ function runsText({ rules, scenes }: DraftFacts, numbers: readonly number[], { p
     `Remark ${numbers[at]}'s run, with its moments in brackets:\n${numbered(steps)}\nIts picture's labels: ${labels.join(" | ")}`,
     ...switches.map(({ rule, steps: without }) => `The same without ${rule}:\n${numbered(without)}`),
   ]);
-  return [...ofRules, ...ofRemarks].join("\n\n");
+  return [`The search visited ${states} states.`, ...ofRules, ...ofRemarks].join("\n\n");
 }
 
 export interface ReviewedDraft {

@@ -1,5 +1,4 @@
 // `run --after` plays on to the outcome, and says what the panel would.
-import { readFileSync } from "node:fs";
 import { expect, it, vi } from "vitest";
 import { parseCommandArguments } from "../../../src/cli/arguments";
 import { runScenarioCommand } from "../../../src/cli/run";
@@ -29,9 +28,8 @@ it.each([
   expect([stall, atStepLimit]).toEqual([undefined, false]);
 });
 
-it("accepts the manual's example of a timeout", () => {
-  const manual = readFileSync(new URL("../../../docs/reference/cli.md", import.meta.url), "utf8");
-  expect(() => run("raft", [`34:${/`(timeout .+)`/.exec(manual)![1]}`], { steps: "35" })).not.toThrow();
+it("accepts a timer's full name", () => {
+  expect(() => run("raft", ["34:timeout S2 election timeout"], { steps: "35" })).not.toThrow();
 });
 
 it("does not mistake a step limit for a stall", () => {

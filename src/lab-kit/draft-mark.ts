@@ -5,6 +5,8 @@ const draftMark = "// Drafted by a language model. While this line is here, the 
 
 export const hasDraftMark = (text: string): boolean => text.includes(draftMark);
 
+export const withoutDraftMark = (text: string): string => text.replace(draftMark, "");
+
 /** The mark goes last, so that line numbers stay as they were. */
 export const withDraftMark = (text: string): string =>
   hasDraftMark(text) ? text : `${text.trimEnd()}\n\n${draftMark}\n`;

@@ -40,6 +40,8 @@ export interface LabDescription extends Named {
   readonly statedRules?: readonly StatedRule[];
   /** Set if the file computes further scenarios, which are not listed here (`lab-kit/compiler/describe.ts`). */
   readonly partial?: true;
+  /** Set on a model's draft while its code is the one that was checked. */
+  readonly isUneditedDraft?: true;
 }
 
 const idAndTitle = ({ id, title }: Named): Named => ({ id, title });

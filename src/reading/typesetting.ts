@@ -26,7 +26,7 @@ export {
   withNoProtocol,
   withoutRemark,
 } from "./remarks/commentary-file";
-export { simulationId, withSimulation } from "./remarks/commentary-simulation";
+export { withSimulation } from "./remarks/commentary-simulation";
 export { renderRemarks } from "./remarks/reading-remarks";
 export { ownRemarksOf, publishedRemarksProblems, remarksProblems } from "./remarks/remarks-problems";
 export { editField, quoted, setField } from "./session/edit-front-matter";

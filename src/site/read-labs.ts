@@ -1,9 +1,11 @@
 // Finds and compiles the group's own simulations, each a NAME.lab.ts. Nothing is executed here.
 import { join } from "node:path";
+import { withoutDraftMark } from "../lab-kit/draft-mark";
 import { isSourceError, SourceError } from "../lab-kit/source-error";
 import { labDescriptions, labSummaries } from "../labs/descriptions";
 import { exercises, isExercise } from "../labs/exercises";
 import type { LabRegistry } from "../reading/model/session";
+import { uneditedFlag } from "../reading/remarks/simulation-id";
 import { runOfReference } from "../wire/run-text";
 import type { SiteLab } from "./content";
 import { listFolder, readText, readTexts } from "./files";
@@ -54,7 +56,12 @@ async function describeFile(folder: string, id: string): Promise<SiteLab> {
   const { extractDescription } = await import("../lab-kit/compiler/compiling");
   const text = (await readText(join(folder, id + extension))) ?? "";
   try {
-    return { kind: "lab", id, ...extractDescription(id + extension, text, id) };
+    return {
+      kind: "lab",
+      id,
+      ...extractDescription(id + extension, text, id),
+      ...uneditedFlag(id, withoutDraftMark(text)),
+    };
   } catch {
     return { kind: "lab", id, title: id, session: "", paper: "", summary: "", scenarios: [], partial: true };
   }

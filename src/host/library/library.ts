@@ -182,6 +182,8 @@ export class SessionLibrary implements vscode.Disposable {
       vscode.workspace.onDidCloseTextDocument(onDocumentEvent),
       // Observe this window's file operations directly, because a watcher can miss changes in a newly created folder.
       vscode.workspace.onDidSaveTextDocument(onDocumentEvent),
+      // No watcher covers the simulations in the personal folder.
+      vscode.workspace.onDidSaveTextDocument(({ uri }) => affectsLabList(uri) && soon()),
       vscode.workspace.onDidCreateFiles(soon),
       vscode.workspace.onDidDeleteFiles(soon),
       vscode.workspace.onDidRenameFiles(soon),

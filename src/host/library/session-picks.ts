@@ -111,7 +111,7 @@ export const labRows = (labs: readonly LabDescription[]): readonly QuickPickRow<
   withoutParts(labs).map((lab) => {
     const { paper = "", summary = "" } = labSummaries[lab.id] ?? {};
     return {
-      label: lab.title,
+      label: escapeIcons(lab.title),
       name: lab.id,
       description: paper,
       detail: summary,

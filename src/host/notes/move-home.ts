@@ -130,6 +130,8 @@ export async function moveHome(
     );
     progress.report({ increment: 100 / moves.length });
   }
+  // The commentaries' simulations have moved too.
+  await services.library.refresh();
   const leftCount = moves.length - outcomes.length;
   if (leftCount === 0) {
     await removeUnusedPictures(change, pictures).catch(ignoring("a spare copy of a picture is harmless"));

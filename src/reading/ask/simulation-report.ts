@@ -38,6 +38,6 @@ export function reportMarkdown(simulation: DraftedSimulation, model: string): st
     ...arrivalOf(simulation).facts.map(([label, text]) => `**${label}:** ${inertLine(text)}`),
     ...departures.map(({ text }) => inertLine(text).replace(/^[\w ]+:/, "**$&**")),
     ...questions.map(({ question }) => `**An open question:** ${inertLine(question)}`),
-    inertLine(`${upperFirst(model)} wrote the simulation. Later edits to its code are not checked.`),
+    inertLine(`${upperFirst(model)} wrote the simulation.`),
   ].join("\n\n");
 }

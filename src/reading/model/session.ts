@@ -479,6 +479,8 @@ export interface KnownLab {
   readonly declaredRules?: readonly string[] | undefined;
   /** Only a user's simulation lists them. */
   readonly statedRules?: readonly RulePhrase[] | undefined;
+  /** Set on a model's draft while its code is the one that was checked. */
+  readonly isUneditedDraft?: true;
   readonly title: string;
   readonly scenarios: readonly {
     readonly id: string;

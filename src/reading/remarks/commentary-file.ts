@@ -19,7 +19,14 @@ import type { LabRegistry, Reading } from "../model/session";
 import { remarksFolder } from "../session/remarks-file";
 import { parseRemarks } from "./parse-remarks";
 import { renderRemarks, type Subject } from "./reading-remarks";
-import { briefHeading, commentaryReading, quotationOf, type Remarks, type WrittenRemark } from "./remark";
+import {
+  briefHeading,
+  commentaryReading,
+  quotationOf,
+  type Remarks,
+  simulationHeading,
+  type WrittenRemark,
+} from "./remark";
 import { sharedRemarks } from "./shared-remarks";
 
 /** JSON is valid YAML, and quotes whatever a PDF may contain. */
@@ -136,12 +143,18 @@ export function renderCommentary(text: string, { season, session, reading }: Sub
 /** A title that is too short to identify a paper still finds a guide that has it as its short name. */
 const shortLengthMax = 24;
 
+const withoutReport = (text: string, lab: string): string =>
+  text.replace(new RegExp(String.raw`^## ${simulationHeading} ${lab}[ \t]*$(?:\n(?!## |>).*)*\n?`, "m"), "");
+
 /**
  * Returns the files of a guide folder named `id`, which hold a commentary without its private remarks.
- * `labs` are the ids of the simulations that go with it.
+ * Of the simulations with the ids `drafts`, only those that a shared remark shows go with it.
  */
-export function commentaryAsGuide(text: string, id: string, paper: Reading, labs: readonly string[] = []) {
+export function commentaryAsGuide(text: string, id: string, paper: Reading, drafts: readonly string[] = []) {
   const { kind, title, authors, year, venue, link, sameAs } = paper;
+  const { text: remaining, stop } = sharedRemarks(withLineFeeds(text));
+  const labs = drafts.filter((lab) => remaining.includes(`lab:${lab}`) || remaining.includes(`rule:${lab}`));
+  const shared = drafts.filter((lab) => !labs.includes(lab)).reduce(withoutReport, remaining);
   const path = `${remarksFolder}/${id}.md`;
   const short = title.length <= shortLengthMax ? title : undefined;
   const guide = yamlFields({ id, title, short, labs: labs.length > 0 ? labs : undefined });
@@ -149,9 +162,9 @@ export function commentaryAsGuide(text: string, id: string, paper: Reading, labs
     { role: "primary", kind, title, authors, year, venue, link, sameAs, remarks: path },
     "    ",
   );
-  const { text: shared, stop } = sharedRemarks(withLineFeeds(text));
   return {
     stop,
+    labs,
     remarks: { path, text: `${shared.trim()}\n` },
     guide: `---\n${guide}drafted: assistant\nreadings:\n  - id: ${commentaryReading}\n${reading}---\n`,
   };

@@ -8,7 +8,6 @@
 //   The details, in any number of paragraphs.
 //
 // Lines are only ever inserted, so the reader's corrections stay as they are.
-import { hashText } from "../hash";
 import { endingInBlankLine, keepingLineEndings } from "../lossless";
 import { findFrontMatter } from "../markdown/front-matter";
 import { readLinks } from "../markdown/inline-model";
@@ -30,17 +29,6 @@ export interface SimulationAddition {
   readonly about: string;
   /** In the paper's order. */
   readonly remarks: readonly PlacedRun[];
-}
-
-const nameWordsMax = 3;
-
-/** Saved runs and wins refer to a simulation by its id, so different code never has the same one. */
-export function simulationId(paperTitle: string, code: string): string {
-  const words = paperTitle
-    .replace(/:.*/s, "")
-    .toLowerCase()
-    .match(/[a-z\d]+/g) ?? ["paper"];
-  return [...words.slice(0, nameWordsMax), hashText(code)].join("-");
 }
 
 /** Returns what follows the label of each link: its destination and its title. */
@@ -77,9 +65,13 @@ function withRun(text: string, run: PlacedRun, registry: LabRegistry): string {
   let at = follows === undefined ? firstRemarksLine(text) : (previous?.end ?? lines.length);
   const isJoined = joins && previous && follows !== undefined;
   const heading = `## ${run.heading || "Remarks"}`;
-  const next = lines.findIndex((line, index) => index >= at && line.trim() !== "");
-  if (!isJoined && lines[next] === heading) at = next + 1;
-  const isUnder = isJoined || lines.slice(0, at).findLast(isHeading) === heading;
+  let isUnder = isJoined || lines.slice(0, at).findLast(isHeading) === heading;
+  if (!isUnder) {
+    // A heading in the middle of a section would take the remarks below it into another.
+    const next = lines.findIndex((line, index) => index >= at && isHeading(line));
+    isUnder = lines[next] === heading;
+    at = next < 0 ? lines.length : next + Number(isUnder);
+  }
   const added = `${isUnder ? "" : `${heading}\n\n`}${isJoined ? joining(run.markdown, follows) : run.markdown}\n`;
   const rest = lines.slice(at).join("\n");
   const head = endingInBlankLine(text.slice(0, text.length - rest.length));

@@ -2,8 +2,9 @@
 //
 //   > [Why seal the old log?](lab:delos/late#bought "joins: to-seal-the-current-chain; keep: rejected")
 //
-// Neither text is rewritten, so each can be corrected or withheld, and the run stands alone if the other has gone.
+// Neither text is rewritten, so each can be corrected, and the run stands alone if the other has gone.
 import { escapeHtml } from "../markdown/escape";
+import type { LabRegistry } from "../model/session";
 import type { Remark, SimulationReport, WalkthroughStep } from "./remark";
 
 const joinsOption = /^\s*joins:\s*([^\s;]+)\s*(?:;|$)/;
@@ -18,6 +19,20 @@ export const takesRun = ({ scene }: Remark): boolean => scene.cue.kind !== "run"
 
 /** A paragraph on how a run departs from the paper starts with a label, such as "Differs from the paper". */
 const isDeparture = (paragraph: string): boolean => paragraph.startsWith("<strong>");
+
+/** `texts` are the report's paragraphs, which vouch only for the code that was drafted. */
+export const reportOn = (
+  lab: string,
+  [summary = "", ...details]: readonly string[],
+  registry: LabRegistry,
+): SimulationReport =>
+  registry.lab(lab)?.isUneditedDraft
+    ? { lab, summary, details }
+    : {
+        lab,
+        summary: "Its code has been edited, and has not been checked since.",
+        details: [`Before the edit: ${summary}`, ...details],
+      };
 
 /** Labels a remark that shows a drafted simulation, and sets its departures from the paper apart from its answer. */
 export const withReport = (remark: Remark, simulation: SimulationReport): Remark => ({

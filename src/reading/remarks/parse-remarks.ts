@@ -29,7 +29,7 @@ import { parseSectionName } from "../session/parse-plan";
 import { type Problem, Problems } from "../model/problem";
 import type { LabRegistry, Reading } from "../model/session";
 import { evidenceLinksAsSpans } from "./evidence-links";
-import { splitJoins, takesRun, withReport, withRun } from "./joined-remarks";
+import { reportOn, splitJoins, takesRun, withReport, withRun } from "./joined-remarks";
 import {
   briefHeading,
   evidenceScheme,
@@ -85,16 +85,17 @@ export function parseRemarks(source: string, reading: PlannedReading, context: M
   const reports: SimulationReport[] = [];
   for (const section of remarksSections(tokens)) {
     const [lab] = simulationsIn(`## ${section.title}`);
-    if ((section.title === briefHeading || lab !== undefined) && section.remarks.length === 0) {
+    // A report ends the file, so a reader may add remarks below it.
+    if (lab !== undefined || (section.title === briefHeading && section.remarks.length === 0)) {
       const texts = section.lead.flatMap(inlinesOf).map((inline) => render([inline]));
       if (lab === undefined) paragraphs.push(...texts);
-      else reports.push({ lab, summary: texts[0] ?? "", details: texts.slice(1) });
-      continue;
+      else reports.push(reportOn(lab, texts, registry));
+    } else {
+      step = stepOf(section, reading, problems) ?? step;
+      for (const block of section.lead.filter(([token]) => !isCastFence(token)))
+        warn(`This is not shown. Start a remark with a cue, such as "> [Headline](${noPicture})".`, lineOf(block));
     }
-    step = stepOf(section, reading, problems) ?? step;
     const stepName = readSteps(reading).find(({ id }) => id === step)?.name ?? "";
-    for (const block of section.lead.filter(([token]) => !isCastFence(token)))
-      warn(`This is not shown. Start a remark with a cue, such as "> [Headline](${noPicture})".`, lineOf(block));
     for (const blocks of section.remarks) {
       const [quotation, ...rest] = blocks.rest;
       const fragments = quotation?.[0].type === "blockquote_open" ? fragmentsIn(quotation) : [];

@@ -7,8 +7,9 @@ import { withoutPrivateTags } from "../publishing/privacy";
 import { isPrivateFile } from "../publishing/private-files";
 import { opensRange, tagsHeading } from "../publishing/wide-marks";
 import { parseMarkdown } from "../render/markdown";
-import { lineOf } from "../scenes/find-scenes";
-import { briefHeading } from "./remark";
+import { lineOf, titleOf } from "../scenes/find-scenes";
+import { splitJoins } from "./joined-remarks";
+import { briefHeading, simulationsIn } from "./remark";
 import { remarksSections } from "./remark-blocks";
 
 interface SharedRemarks {
@@ -17,6 +18,8 @@ interface SharedRemarks {
   /** A doubt that lies outside the remarks, or may be meant for several. Its line counts from the top of the file. */
   readonly stop?: LineDoubt;
 }
+
+const tagLine = /^(?:tags?:.*|(?:#\S+[ \t,]*){2,})\s*$/i;
 
 export function sharedRemarks(commentary: string): SharedRemarks {
   if (isPrivateFile(commentary)) return { text: "" };
@@ -28,15 +31,22 @@ export function sharedRemarks(commentary: string): SharedRemarks {
   const context = { groups: [], registry: { lab: () => undefined, ids: [] }, home: () => undefined };
   const sections = remarksSections(parseMarkdown(withoutPrivateTags(lines.join("\n")), context).tokens);
   const remarks = sections.flatMap((section, at) => {
-    const cues = section.remarks.map(({ cue }) => lineOf(cue));
+    // The reader sees a remark and the run that joins it as one.
+    const cues = section.remarks
+      .filter(({ link }, index) => index === 0 || splitJoins(titleOf(link))[0] === undefined)
+      .map(({ cue }) => lineOf(cue));
     const starts = section.title === briefHeading && cues.length === 0 ? [section.line] : cues;
     return starts.map((start, index) => ({ start, end: starts[index + 1] ?? sections[at + 1]?.line ?? lines.length }));
   });
+  // Tags at the end of a file may be meant for all of it, and a simulation may have been added below them since.
+  const isSimulated = simulationsIn(body).length > 0;
   const omitted = remarks.filter(({ start, end }) => {
     // The first line is a cue or the brief's own heading. A mark on the last may be meant for the heading below it.
     const isConfined =
       !opensRange(lines.slice(start, end).join("\n")) && !tagsHeading(lines.slice(start + 1, end + 1).join("\n"));
-    const tagsFile = end === lines.length && /\n(?:tags?:.*|(?:#\S+[ \t,]*){2,})\s*$/i.test(lines.join("\n"));
+    const own = lines.slice(start, end).filter((line) => line.trim() !== "");
+    const mayEndFile = isSimulated ? own : end === lines.length ? own.slice(-1) : [];
+    const tagsFile = mayEndFile.some((line) => tagLine.test(line));
     return isConfined && !tagsFile && doubts.some(({ line }) => start <= line && line < end);
   });
   const isOmitted = (line: number): boolean => omitted.some(({ start, end }) => start <= line && line < end);

@@ -51,7 +51,7 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     await press(page, "Explain this paper");
     expect(
       await pane()
-        .getByLabel(/Simulate its protocol too.*two to five more requests/)
+        .getByLabel(/Simulate its protocol too.*two to six more requests/)
         .isChecked(),
     ).toBe(true);
     await takePicture(page, "simulate-a-offer");
@@ -147,8 +147,32 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     await site.goto(`${preview.url}${session}#/read/paper`);
     await site.getByRole("button", { name: "Why wait for the backup?" }).click();
     await picture(site).waitFor();
+    await site.getByText("Checked for two buyers").first().waitFor();
     await takePicture(site, "simulate-i-site");
   });
+});
+
+test("“Simulate this paper” serves an explained paper, states its cost, and keeps the commentary if it fails", async () => {
+  const { editor, window } = await openWorkspace({ "tandem.pdf": tandemPdf() }, { guides: "none", viewport });
+  const model = scriptedModel([tandemCommentary, ...Array.from({ length: 4 }, () => "Here is a poem instead.")]);
+  world.languageModels = [model];
+  const { page } = await window.openFile(`${folder}/tandem.pdf`);
+  const pane = besideText(page);
+  await press(page, "Explain this paper");
+  await pane.getByLabel(/Simulate its protocol too/).uncheck();
+  await press(page, "Allow for this paper");
+  await pane.getByRole("button", { name: "Simulate this paper" }).waitFor();
+  const before = editor.disk.textsUnder(`${home}/commentaries`);
+  expect(model.requests.length).toBe(1);
+
+  await press(page, "Simulate this paper");
+  await pane.getByText(/so it is not shown.*The commentary is as it was/).waitFor();
+  await press(page, "Use a chat instead");
+  await pane.getByText("two to six more requests").waitFor();
+  await takePicture(page, "simulate-m-cost");
+  await press(page, "Not now");
+  await pane.getByRole("button", { name: "Simulate this paper" }).waitFor();
+  expect([model.requests.length, editor.disk.textsUnder(`${home}/commentaries`)]).toEqual([5, before]);
 });
 
 test("without a folder or a model, each reply is pasted, and “no protocol” and the paper's own failure are reported", async () => {

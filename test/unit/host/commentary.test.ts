@@ -1,5 +1,7 @@
 // The file of a reader's own commentary, its way to the group, and the obstacles on the route through an MCP server.
 import { expect, it, vi } from "vitest";
+import { addSimulation } from "../../../src/host/commands/authoring/add-to-session";
+import { labCommands } from "../../../src/host/commands/lab-commands";
 import { allSessions } from "../../../src/host/library/catalogue";
 import { whereToOpen } from "../../../src/host/library/where-to-open";
 import { guardWrites } from "../../../src/host/platform/group-gate";
@@ -122,6 +124,40 @@ it("a simulation is shared with its commentary, and ▷ opens its paper at its f
   expect([entry.problems, entry.remarksFiles]).toEqual([[], []]);
   const place = whereToOpen({ kind: "simulation", lab: entry.labs[0]!, source: { kind: "row", entry } }, workbench);
   expect(place).toMatchObject({ kind: "beside", passage: { anchor: expect.stringMatching(/--the-pier$/) } });
+});
+
+it.each(["withheld", "deleted"])("a simulation whose only remark is %s is not shared", async (fate) => {
+  const { call, filesWith } = await withCommentary({ user: agreeing });
+  const markdown = run.markdown + (fate === "withheld" ? " #private" : "");
+  const { lab } = await call("addSimulation", { ...simulation, remarks: [{ ...run, markdown }] });
+  if (fate === "deleted") await call("deleteRemark", { reading, remark: "the-pier" });
+  await call("shareCommentary", { reading });
+  expect(["Why tide", "Tides", "two boats", lab].map((words) => filesWith(words).length)).toEqual([1, 0, 0, 0]);
+});
+
+it("a remark says that its simulation was checked only while the code is as it was", async () => {
+  const { call, services, disk } = await withCommentary();
+  const { lab } = await call("addSimulation", simulation);
+  const drafted = disk.textsUnder(`${home}/commentaries`)[`${lab}.lab.ts`]!;
+  const summaryOf = async (text: string) => {
+    disk.put(`${home}/commentaries/${lab}.lab.ts`, text);
+    await services.library.refresh();
+    return (await call("commentary", { reading })).commentary?.remarks.remarks[1]?.simulation?.summary;
+  };
+  expect(await summaryOf(drafted.replaceAll("\n", "\r\n"))).toBe(simulation.about);
+  expect(await summaryOf(`${drafted}const = "`)).toContain("has been edited");
+  expect(await summaryOf(drafted.replace("Tides", "Waves"))).toContain("has been edited");
+  expect(await summaryOf(drafted)).toBe(simulation.about);
+});
+
+it("a personal simulation is in the palette, but is neither offered nor attached to a group's session", async () => {
+  const offered: boolean[] = [];
+  const user: User = ({ choices }) => void offered.push(choices.some((choice) => choice.includes("Tides")));
+  const { call, services } = await withCommentary({ user });
+  await call("addSimulation", { ...simulation, code: code.replace("  paper:", '  session: "s1",\n  paper:') });
+  await labCommands(services).runSimulation(undefined);
+  await addSimulation(services, { session: "spring/s1" });
+  expect([offered, (await services.library.session("spring/s1"))?.labs]).toEqual([[true, false], []]);
 });
 
 it("nothing is shared if a simulation's code has a private line", async () => {

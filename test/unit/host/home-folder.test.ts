@@ -89,6 +89,7 @@ describe("the chosen folder", () => {
       { "oil.md": "Old" },
       { "boats.md": "## About the simulation tide", "tide.lab.ts": "Code", "oil.md": "New" },
     ]);
+    expect(reader.services.userLabs.fileOf("tide")?.path).toBe(`${vault}/commentaries/tide.lab.ts`);
     expect(world.messages).toContain(stayed("oil.md: The new folder has another commentary of this name."));
   });
 

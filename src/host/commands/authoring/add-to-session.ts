@@ -31,10 +31,10 @@ export async function addSimulation(services: FeatureServices, subject: unknown)
   const entry = await editableSession(services, subject, vscode.l10n.t("Select a session to add a simulation to"));
   if (entry === undefined) return;
   const cursor = editorOf(entry)?.selection.active.line;
-  // List the session's own simulations first.
-  const labs = services.library.known.all.toSorted(
-    (a, b) => Number(listsLab(entry, b.id)) - Number(listsLab(entry, a.id)),
-  );
+  // List the session's own simulations first, and none that the group lacks.
+  const labs = services.library.known.all
+    .filter(({ id }) => !services.userLabs.isPersonal(id))
+    .toSorted((a, b) => Number(listsLab(entry, b.id)) - Number(listsLab(entry, a.id)));
   const run = await pickLabTarget(labs, vscode.l10n.t("Select a simulation to add"));
   if (run === undefined) return;
   const caption = labs.find(({ id }) => id === run.lab)?.scenarios.find(({ id }) => id === run.scenario)?.title ?? "";

@@ -3,9 +3,10 @@
 import * as vscode from "vscode";
 import { baseName, exists, listFolder } from "../../platform/files";
 import type { LabDescription } from "../../../labs/descriptions";
-import { hasDraftMark } from "../../../lab-kit/draft-mark";
+import { hasDraftMark, withoutDraftMark } from "../../../lab-kit/draft-mark";
 import { isSourceError } from "../../../lab-kit/source-error";
 import { decodeText } from "../../../reading/decode-text";
+import { uneditedFlag } from "../../../reading/remarks/simulation-id";
 import { guideFileName } from "../../../reading/session/guide-folder";
 import { ignoring } from "../../../wire/failures";
 import type { UserLabCode } from "../../../wire/user-lab-code";
@@ -105,6 +106,11 @@ export class UserLabs implements vscode.Disposable {
 
   fileOf(id: string): vscode.Uri | undefined {
     return this.#files.get(id)?.uri;
+  }
+
+  /** Whether only this reader has the simulation. */
+  isPersonal(id: string): boolean {
+    return this.#files.get(id)?.origin === "personal";
   }
 
   /** Whether a simulation cannot run until the user trusts the workspace. */
@@ -225,17 +231,19 @@ export class UserLabs implements vscode.Disposable {
         kind: "lab" as const,
         id,
         title,
-        session,
+        // A model's draft belongs to its commentary, whichever session it names.
+        session: origin === "personal" ? "" : session,
         scenarios,
         declaredRules,
         statedRules,
         ...(partial && { partial }),
+        ...uneditedFlag(id, withoutDraftMark(text)),
       };
       return { id, uri, origin, text, description };
     } catch (error) {
       this.#problems.set(uri, problemIn(error));
       // Keep the previous description while the file has a syntax error.
-      const description = before?.description ?? {
+      const { isUneditedDraft: _, ...description }: LabDescription = before?.description ?? {
         kind: "lab",
         id,
         title: id,

@@ -6,6 +6,7 @@ import type { Reading } from "../../../reading/model/session";
 import type { CommentaryAddition } from "../../../reading/remarks/commentary-file";
 import type { SimulationAddition } from "../../../reading/remarks/commentary-simulation";
 import { simulationsIn } from "../../../reading/remarks/remark";
+import { simulationId } from "../../../reading/remarks/simulation-id";
 import { remarksSourceOf } from "../../../reading/session/remarks-file";
 import type { Commentary } from "../../../wire/commentary";
 import { allSessions } from "../../library/catalogue";
@@ -80,7 +81,7 @@ export class ServedCommentary {
     const file = await this.#ownFile();
     if (!file) throw gone();
     const { library } = this.#dependencies;
-    const { simulationId, withSimulation } = await lazy.typesetting();
+    const { withSimulation } = await lazy.typesetting();
     const id = simulationId(this.#reading.title, addition.code);
     const codeFile = simulationBeside(file, id);
     const isNew = !(await exists(codeFile));
@@ -197,7 +198,15 @@ export class ServedCommentary {
   #watch(file: vscode.Uri): void {
     if (this.#isDisposed || String(this.#watched?.file) === String(file)) return;
     this.#watched?.listeners.dispose();
+    const { library } = this.#dependencies;
+    let labs = JSON.stringify(library.known.workspace);
     const listeners = vscode.Disposable.from(
+      // A simulation may have been edited, or added in another window.
+      library.onDidChange(() => {
+        const before = labs;
+        labs = JSON.stringify(library.known.workspace);
+        if (labs !== before) this.#notify();
+      }),
       listenTo(watchFile(file), () => this.#notify()),
       // A watcher may miss a file outside the workspace.
       vscode.workspace.onDidSaveTextDocument(({ uri }) => String(uri) === String(file) && this.#notify()),

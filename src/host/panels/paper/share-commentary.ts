@@ -30,7 +30,7 @@ interface CommentaryFiles {
 export async function shareCommentary(
   { library, paperFiles }: Dependencies,
   paper: SessionReading,
-  { text, simulations }: CommentaryFiles,
+  { text, simulations: drafts }: CommentaryFiles,
   handOver: () => Promise<unknown>,
 ): Promise<void> {
   const { entry } = paper;
@@ -53,8 +53,9 @@ export async function shareCommentary(
   if (!root) return;
   const used = [...(await listFolder(root)), ...sessions.flatMap(({ season, session }) => [season.id, session.id])];
   const id = uniquePaperId(reading.title.replace(/:.*/s, ""), new Set(used.map((name) => name.toLowerCase())));
-  const labs = simulations.map((each) => each.id);
-  const { remarks, guide, stop } = (await lazy.typesetting()).commentaryAsGuide(text, id, reading, labs);
+  const draftIds = drafts.map((each) => each.id);
+  const { remarks, guide, labs, stop } = (await lazy.typesetting()).commentaryAsGuide(text, id, reading, draftIds);
+  const simulations = drafts.filter((each) => labs.includes(each.id));
   if (stop)
     throw new Error(
       vscode.l10n.t(

@@ -6,6 +6,7 @@ import type { DraftProgress } from "../../../reading/model/draft-report";
 import type { Remark } from "../../../reading/remarks/remark";
 import { useStore } from "../../platform/store";
 import { Button, IconButton } from "../../ui/button";
+import { simulationCost } from "../simulation-cost";
 import { WaitingCard } from "./commentary-view";
 import type { SimulationStatus, SimulationWork } from "./conversations";
 
@@ -37,7 +38,13 @@ export function SimulationView(props: Props): JSX.Element {
   const { phase, progress, unsaved } = state;
   if (arrival) return <ArrivalCard {...props} arrival={arrival} />;
   if (!isBusy(state) && phase.kind !== "idle")
-    return <WaitingCard conversation={conversation} kept="The commentary is as it was." />;
+    return (
+      <WaitingCard
+        conversation={conversation}
+        kept="The commentary is as it was."
+        option={progress.stage === "write" && <p>{simulationCost}</p>}
+      />
+    );
   const isWriting = phase.kind === "writing";
   const work = isWriting
     ? `${upperFirst(phase.model)} ${modelTexts[progress.stage]}`

@@ -11,12 +11,16 @@ import { withSimulation } from "../../../../src/reading/remarks/commentary-simul
 import { locateRemarks } from "../../../../src/reading/remarks/locate-remarks";
 import { parseRemarks } from "../../../../src/reading/remarks/parse-remarks";
 import { type PaperToSimulate, prepareSimulation } from "../../../../src/webview/session/ask/prepare-simulation";
+import { simulationCost } from "../../../../src/webview/session/simulation-cost";
 import { soundReview, tandemPdf, tandemReply, tandemTitle } from "../../../drafted-simulation";
 import { sandboxedLabFrom } from "../../../own-lab";
 import { textOf } from "../../../papers/read-pdf";
 import { tandemCommentary } from "../../../papers/tandem-commentary";
 
-const registry = { ids: ["tandem"], lab: () => ({ title: "Tandem", scenarios: [], partial: true as const }) };
+const registry = {
+  ids: ["tandem"],
+  lab: () => ({ title: "Tandem", scenarios: [], partial: true, isUneditedDraft: true }) as const,
+};
 const parse = (text: string) =>
   parseRemarks(text, { id: "paper", title: "" }, { groups: [], registry, home: () => undefined });
 
@@ -94,6 +98,13 @@ it("another attempt after a failure starts afresh", async () => {
   const { requests, retry } = await converse(["Nothing."]);
   await retry();
   expect(requests[1 + repairsMax]).toBe(requests[0]);
+});
+
+it("the longest way to a simulation takes as many requests as the reader is told", async () => {
+  const objection = "Problem: the paper has three nodes.";
+  const replies = ["Nothing.", "Nothing.", tandemReply, objection, withLine("// Mended."), soundReview];
+  const { requests, saved } = await converse(replies);
+  expect([requests.length, saved.length, simulationCost]).toEqual([6, 1, expect.stringContaining("two to six")]);
 });
 
 it("a draft that passes joins the remark on its passage, and says what was checked", async () => {

@@ -3,14 +3,15 @@ import { expect, it } from "vitest";
 import { propertyIn, withoutFrontMatter } from "../../../../src/reading/markdown/front-matter";
 import type { LabRegistry } from "../../../../src/reading/model/session";
 import { withNoProtocol, withoutRemark } from "../../../../src/reading/remarks/commentary-file";
-import { type PlacedRun, simulationId, withSimulation } from "../../../../src/reading/remarks/commentary-simulation";
+import { type PlacedRun, withSimulation } from "../../../../src/reading/remarks/commentary-simulation";
 import { parseRemarks } from "../../../../src/reading/remarks/parse-remarks";
 import { sharedRemarks } from "../../../../src/reading/remarks/shared-remarks";
+import { simulationId } from "../../../../src/reading/remarks/simulation-id";
 
 const scenarios = [{ id: "late", title: "Late", watch: "", moments: [{ id: "sealed", title: "Sealed" }] }];
 const registry: LabRegistry = {
   ids: ["ferry"],
-  lab: (id) => (id === "ferry" ? { title: "Ferry", scenarios } : undefined),
+  lab: (id) => (id === "ferry" ? { title: "Ferry", scenarios, isUneditedDraft: true } : undefined),
 };
 
 const commentary = `---
@@ -121,9 +122,28 @@ it("a joined remark is deleted whole, and is as it was if its simulation has gon
   expect(parse(text, { ids: [], lab: () => undefined }).remarks).toEqual(parse(commentary).remarks);
 });
 
-it("a run whose remark is withheld as private stands alone, and joins no other", () => {
-  const { text } = sharedRemarks(added([joining]).replace("as I corrected it", "#private"));
-  expect(titles(text)).toEqual(["Why not agree?", "Late append", "How long?"]);
+it.each(["as I corrected it", "It is refused"])(
+  "a private mark after “%s” withholds the whole joined remark",
+  (words) => {
+    const { text } = sharedRemarks(added([joining]).replace(words, `${words} #private `));
+    expect(titles(text)).toEqual(["Why not agree?", "How long?"]);
+  },
+);
+
+it("tags that ended the file still stop its sharing once a simulation lies below them", () => {
+  const tagged = `${commentary}\n#reading #private\n`;
+  for (const text of [tagged, added([joining], tagged)]) expect(sharedRemarks(text).text).toBe("");
+});
+
+it("a run from another section leaves the remarks below it in theirs", () => {
+  const { remarks } = parse(added([run("Last", { heading: "§3 Evaluation", follows: "a-sealed-segment" })]));
+  expect(remarks.slice(0, 3)).toEqual(parse(commentary).remarks);
+  expect(remarks[3]!.step).not.toBe(remarks[2]!.step);
+});
+
+it("a remark that the reader adds at the end of the file leaves the report as it was", () => {
+  const { remarks, problems } = parse(`${added([joining])}\n> [Mine](lab:none)\n\n> The end\n\nSo.\n`);
+  expect([remarks.length, remarks[1]!.simulation?.summary, problems]).toEqual([4, "Checked for two.", []]);
 });
 
 it("a simulation's id is a file's name, and changes with its code", () => {

@@ -128,7 +128,7 @@ export function StopCard({ meeting, stop, isSpare }: CardProps): JSX.Element {
   );
 }
 
-/** Saves when it closes, except on Escape. An empty heading restores the stop's original one. A point is edited whole. */
+/** Saves when it closes, except on Escape. An empty field restores the stop's original text. */
 function TitleField({
   meeting,
   stop,

@@ -22,19 +22,22 @@ const SCENARIO_STEPS_MAX = 60;
 const RULES_MAX = 4;
 const RUNS_PER_RULE = 6;
 
+/** Work that yields after each run that it has played. */
+type Planning<Result> = Generator<void, Result, void>;
+
 const isFeatured = ({ lab, scenario }: EndedRun): boolean => lab.featured?.includes(scenario.id) ?? true;
 
 /** Returns the runs of the scenarios that are short enough, the featured ones first. */
-function shortRuns(lab: Lab): readonly EndedRun[] {
-  return lab.scenarios
-    .filter(({ goal }) => !goal)
-    .flatMap((scenario) => {
-      const setup = setupFor(lab, scenario);
-      const run = openScenario(lab, scenario, setup);
-      const isWhole = new ScriptRunner(scenario).prepare(run, SCENARIO_STEPS_MAX);
-      return isWhole && run.length > 0 ? { lab, scenario, setup, run, to: run.length } : [];
-    })
-    .toSorted((a, b) => Number(isFeatured(b)) - Number(isFeatured(a)));
+function* shortRuns(lab: Lab): Planning<readonly EndedRun[]> {
+  const runs: EndedRun[] = [];
+  for (const scenario of lab.scenarios.filter(({ goal }) => !goal)) {
+    const setup = setupFor(lab, scenario);
+    const run = openScenario(lab, scenario, setup);
+    const isWhole = new ScriptRunner(scenario).prepare(run, SCENARIO_STEPS_MAX);
+    if (isWhole && run.length > 0) runs.push({ lab, scenario, setup, run, to: run.length });
+    yield;
+  }
+  return runs.toSorted((a, b) => Number(isFeatured(b)) - Number(isFeatured(a)));
 }
 
 /** Returns the runs in which a rule may make the difference: those that lack it, and harmless ones that cite it. */
@@ -69,10 +72,11 @@ const isPlayable = ({ kept, broken, harm }: Pair): boolean =>
   kept.run.violations().every(({ step }) => step > kept.to);
 
 /** Returns the first pair that asks a question about a rule, or else the first that shows its harm. */
-function dangerOf(rule: ProtocolRule, runs: readonly EndedRun[]): Pair | undefined {
+function* dangerOf(rule: ProtocolRule, runs: readonly EndedRun[]): Planning<Pair | undefined> {
   let plain: Pair | undefined;
   for (const run of runsToTry(runs, rule).slice(0, RUNS_PER_RULE)) {
     const pair = pairOf(run, rule);
+    yield;
     if (!pair || !isPlayable(pair)) continue;
     if (decisionQuestion(pair) || isUserLab(run.lab)) return pair;
     plain ??= pair;
@@ -81,10 +85,10 @@ function dangerOf(rule: ProtocolRule, runs: readonly EndedRun[]): Pair | undefin
 }
 
 /** Returns the best danger first. A user's simulation may run in a slow sandbox, so its first two finds have to do. */
-function dangersIn(lab: Lab, runs: readonly EndedRun[]): readonly Pair[] {
+function* dangersIn(lab: Lab, runs: readonly EndedRun[]): Planning<readonly Pair[]> {
   const found: Pair[] = [];
   for (const rule of lab.rules.filter(({ notInPaper }) => !notInPaper).slice(0, RULES_MAX)) {
-    const danger = isUserLab(lab) && found.length >= 2 ? undefined : dangerOf(rule, runs);
+    const danger = isUserLab(lab) && found.length >= 2 ? undefined : yield* dangerOf(rule, runs);
     if (danger) found.push(danger);
   }
   return found.toSorted((a, b) => meritOf(b) - meritOf(a));
@@ -108,11 +112,10 @@ function withSummary(part: LessonPart, pairs: readonly Pair[]): LessonPart {
   return { ...part, stops };
 }
 
-/** Returns the parts after the first. They are derived only when the reader reaches them. */
-export const laterParts = memoize((lab: Lab): readonly LessonPart[] => {
+function* planParts(lab: Lab): Planning<readonly LessonPart[]> {
   if ((lab.play.firstMoves?.length ?? 0) > SHORT_LESSON_STEPS) return [];
-  const runs = shortRuns(lab);
-  const [first, ...dangers] = dangersIn(lab, runs);
+  const runs = yield* shortRuns(lab);
+  const [first, ...dangers] = yield* dangersIn(lab, runs);
   const shown = new Set([lessonStart(lab).scenario, first?.kept.scenario]);
   const others = runs.filter((one) => !shown.has(one.scenario) && moveAt(one, 0));
   const asking = others.find((one) => questionsIn(one).size > 0);
@@ -126,4 +129,24 @@ export const laterParts = memoize((lab: Lab): readonly LessonPart[] => {
     ...(another ? [walkthroughOf({ ...another, from: 0 }, false)] : []),
   ];
   return parts.map((part) => (part === parts.at(-1) && !another ? withSummary(part, pairs) : part));
+}
+
+const plannerOf = memoize((lab: Lab) => {
+  const work = planParts(lab);
+  let parts: readonly LessonPart[] | undefined;
+  return (): readonly LessonPart[] | undefined => {
+    const step = work.next();
+    if (step.done) parts ??= step.value ?? [];
+    return parts;
+  };
 });
+
+/** Plans a little further, so that a page can do so between its frames. Returns the later parts once it has them. */
+export const planAhead = (lab: Lab): readonly LessonPart[] | undefined => plannerOf(lab)();
+
+/** Returns the parts after the first, and does whatever planning is left. */
+export function laterParts(lab: Lab): readonly LessonPart[] {
+  let parts = planAhead(lab);
+  while (!parts) parts = planAhead(lab);
+  return parts;
+}

@@ -1,7 +1,8 @@
 // Leads a turn from one part of its lesson to the next.
+import { sum } from "../../base/numbers";
 import type { Lab } from "../lab";
 import { partOf } from "./current-part";
-import { isInLesson, promptAt, showsIdea } from "./first-moves";
+import { isInLesson, lessonLength, promptAt, showsIdea } from "./first-moves";
 import type { LessonPart } from "./lesson-part";
 import { laterParts } from "./lesson-plan";
 import { beginTurn, startLesson } from "./start";
@@ -10,6 +11,19 @@ import { act, advance, isAtRest, latestMove, movesOf, truncate, type Turn } from
 /** Returns the part that follows, if the turn is at the end of one. */
 export const nextPartOf = (turn: Turn): LessonPart | undefined =>
   showsIdea(turn) ? laterParts(turn.lab)[turn.earlier?.length ?? 0] : undefined;
+
+/**
+ * Counts the presses of a whole lesson, given those that have been `made` in the turn's part. The later parts count
+ * from the end of the first, which would otherwise look like the end of the lesson.
+ */
+export function lessonProgress(turn: Turn, made: number): { readonly made: number; readonly count: number } {
+  if (!turn.earlier && !showsIdea(turn)) return { made, count: lessonLength(turn) };
+  const { earlier = [] } = turn;
+  return {
+    made: made + sum(earlier.map((end) => lessonLength(end) + 1)),
+    count: lessonLength(earlier[0] ?? turn) + sum(laterParts(turn.lab).map(({ stops }) => stops.length)),
+  };
+}
 
 /** Begins the part that follows the `earlier` ones. It shows its harm on purpose, so no goal can be won in it. */
 function beginPart(lab: Lab, earlier: readonly Turn[]): Turn | undefined {

@@ -28,8 +28,9 @@ function leadIn(side: Side, asked: number): number {
 
 const peopleIn = ({ ending }: Side): string => sentences(...ending.filter(({ who }) => who !== "").map(sentenceOf));
 
-export const promiseOf = ({ kept, harm, rule }: Pair): string | undefined =>
-  kept.run.model.properties.find(({ id }) => id === (harm.property ?? rule.protects))?.title;
+/** Returns the title of the invariant that the pair violates. A run that is only stuck has broken no promise. */
+export const promiseOf = ({ kept, harm }: Pair): string | undefined =>
+  kept.run.model.properties.find(({ id }) => id === harm.property)?.title;
 
 /** A request or a fault names its own button. */
 const labelAt = (side: Side, at: number, label: string): string | undefined =>
@@ -93,16 +94,17 @@ function withoutRule(pair: Pair, isFirst: boolean): LessonPart {
   const story = sentences(pauses ? "" : shortcut, tellSteps(broken, highlightsIn(broken, since + 1, broken.to)));
   const cause = harm.cause || conclusionAt({ ...broken, cursor: broken.to });
   const people = peopleIn(broken);
-  const upshot = sentences(cause, addedTo(`${harm.headline} ${story} ${cause}`, people) && people);
+  const outcome = addedTo(`${harm.headline} ${story} ${cause}`, people) && people;
+  // A cause continues its headline, and often refers to it, so nothing comes between them.
   const end =
     question && !pauses
-      ? { ...pause, text: paragraphs(story, `**${sentences(harm.headline)}** ${upshot}`.trim()) }
+      ? { ...pause, text: paragraphs(story, `**${sentences(harm.headline)}** ${sentences(cause, outcome)}`.trim()) }
       : {
           title: harm.headline,
-          text: paragraphs(story, upshot) || "That is the harm that the missing rule allows.",
+          text: paragraphs(sentences(cause), sentences(story && `*How it ended:* ${story}`, outcome)) || "That is the harm that the missing rule allows.",
           answer: question ? undefined : "Yes",
         };
-  return partAlong(broken, isFirst ? "See what could go wrong" : "See a second danger", [
+  return partAlong(broken, isFirst ? "Continue: what could go wrong?" : "Continue with a second danger", [
     ...approach,
     ...(pauses ? [{ at: asked + 1, prompt: pause }] : []),
     { at: broken.to, prompt: end },

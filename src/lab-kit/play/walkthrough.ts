@@ -59,7 +59,9 @@ export function questionsIn({ run, scenario: { predictions = [] } }: ScenarioRun
 /** Concludes a run that has no claim with what it leaves people holding, and the invariants that it has kept. */
 function verdictsOn(played: ScenarioRun): string {
   const { run } = played;
-  const violated = run.violations().map(({ property }) => property);
+  const violated = run.violations().flatMap(({ property }) => (property === noErrorsPropertyId ? [] : property));
+  // The run has stopped at an exception, which the page reports.
+  if (violated.length < run.violations().length) return "The simulation's code has failed, so this run shows nothing.";
   const titles = joinList(
     run.model.properties.flatMap(({ id, kind, title }) =>
       kind === "always" && id !== noErrorsPropertyId && violated.includes(id) === violated.length > 0
@@ -103,7 +105,7 @@ function openingOf(played: ScenarioRun, from: number, isFirst: boolean): Pick<Pr
     : "";
   const { premise = "", watch } = scenario;
   const scene = sentences(
-    premise && `*In this run:* ${premise}`,
+    premise && `*What you will see:* ${premise}`,
     addedTo(`${lab.summary} ${premise}`, watch, premise ? "" : situationAt(played, from).headline),
   );
   return problem
@@ -111,23 +113,32 @@ function openingOf(played: ScenarioRun, from: number, isFirst: boolean): Pick<Pr
     : { title, text: scene || "Start the run, and follow the messages in the picture." };
 }
 
-/** Tells what has happened since the previous stop. The title is true of the state at the cursor. */
+/** Tells what has happened since the previous stop, in order, and then how things stand. */
 function progressOf(played: ScenarioRun, previous: number, at: number, reason: string | undefined, isEnd: boolean) {
   const steps = highlightsIn(played, previous, at);
   const last = steps.findLast((index) => index !== previous || keyTitleOf(played, index)) ?? at - 1;
   const named = keyTitleOf(played, last);
   const { headline, detail } = situationAt(played, at);
-  const title = named ?? headline ?? "So far";
-  if (reason) return { title, text: reason };
+  if (reason) return { title: named ?? headline ?? "So far", text: reason };
   const { what, why } = stepWords(played, last);
-  // The reader knows what their own move was.
-  const told = tellSteps(
-    played,
-    steps.filter((index) => index !== previous && index !== last),
-  );
-  if (isEnd && !steps.includes(last)) return { title, text: told };
-  const news = addedTo(`${title} ${told}`, what, why, isEnd ? "" : headline);
-  return { title, text: sentences(told, news) || (isEnd ? "" : addedTo(title, detail) || what) };
+  const earlier = steps.filter((index) => index !== last);
+  if (named !== undefined) {
+    // The reader knows what their own move was.
+    const told = tellSteps(
+      played,
+      earlier.filter((index) => index !== previous),
+    );
+    // A caption is told whole, since its later sentences depend on its first.
+    const story = sentences(told && `*How it came about:* ${told}`, addedTo(`${named} ${told}`, what) && what);
+    const text = sentences(story, addedTo(`${named} ${story}`, why, isEnd ? "" : headline));
+    return { title: named, text: text || (isEnd ? "" : addedTo(named, detail) || what) };
+  }
+  // The outcome cannot be the title, or the steps that led to it would seem to follow it.
+  const isRoutine = isEnd && !steps.includes(last);
+  const story = tellSteps(played, isRoutine ? earlier : [...earlier, last]);
+  const [first = "So far", ...rest] = splitSentences(sentences(story, isRoutine ? "" : addedTo(story, why), headline));
+  const text = sentences(...rest) || (isEnd ? "" : addedTo(first, detail));
+  return text || isEnd ? { title: first, text } : { title: "So far", text: first };
 }
 
 export interface WalkthroughStart {
@@ -158,5 +169,5 @@ export function walkthroughOf({ lab, scenario, setup, from }: WalkthroughStart, 
       prompt: { title, text: paragraphs(text, isEnd ? conclusion : ask), label, options, answer: answered?.answer },
     };
   });
-  return partAlong(played, "Try one more case", stops);
+  return partAlong(played, "Continue with one more case", stops);
 }

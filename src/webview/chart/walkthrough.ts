@@ -1,5 +1,6 @@
 // The lesson of a chart that has no written one. It visits a few of the study's findings, makes each picture's moves or
 // else changes one of its settings, and concludes with their claims.
+import { joinList } from "../../base/text";
 import type { ParameterValue } from "../../kernel/model";
 import { arrangeControls } from "../../lab-kit/charts/arrange-controls";
 import { formatParameterValue } from "../../lab-kit/charts/measure-chart";
@@ -54,6 +55,9 @@ function otherValue(parameter: Parameter, current: ParameterValue | undefined): 
   return 2 * current <= Number(inner.at(-1)) ? inner.at(-1) : inner[0];
 }
 
+const describeValue = (parameter: Parameter, value: ParameterValue | undefined): string =>
+  typeof value === "string" ? `“${formatParameterValue(parameter, value)}”` : formatParameterValue(parameter, value);
+
 /** Only a setting that the finding names is known to matter to it. None is tried twice. */
 function experiment(state: StudyState): Step | undefined {
   const { finding, settings, article = [] } = state;
@@ -63,15 +67,12 @@ function experiment(state: StudyState): Step | undefined {
   );
   const value = parameter && otherValue(parameter, settings[parameter.id]);
   if (!parameter || value === undefined || value === settings[parameter.id]) return undefined;
-  const describe = (one: Parameters<typeof formatParameterValue>[1]): string =>
-    typeof one === "string" ? `“${formatParameterValue(parameter, one)}”` : formatParameterValue(parameter, one);
-  const from = describe(settings[parameter.id]);
-  const to = describe(value);
-  const help = parameter.help ? `: ${parameter.help.replace(/^[A-Z](?=[a-z ])/, (first) => first.toLowerCase())}` : ".";
+  const from = describeValue(parameter, settings[parameter.id]);
+  const to = describeValue(parameter, value);
   return {
     kind: "setting",
     setting: parameter.id,
-    after: `Now vary “${parameter.title}”${help} What if it were ${to} instead of ${from}?`,
+    after: `${parameter.help ?? ""} What if “${parameter.title}” were ${to} instead of ${from}?`.trim(),
     label: parameter.kind === "switch" ? `Switch it ${to}` : `Try ${to}`,
     state: changeSetting(state, parameter.id, value),
   };
@@ -83,6 +84,15 @@ const atOwnSettings = (state: StudyState): StudyState => ({
   settings: openStudy(state.host, { scenario: state.finding.id }).settings,
 });
 
+/** Says which of the reader's changes a step is about to take back. */
+function undoneBy(state: StudyState, onward: StudyState): string {
+  const own = atOwnSettings(state).settings;
+  const undone = state.study.parameters
+    .filter(({ id }) => state.settings[id] !== own[id] && state.settings[id] !== onward.settings[id])
+    .map((parameter) => `“${parameter.title}” to ${describeValue(parameter, onward.settings[parameter.id])}`);
+  return undone.length > 0 ? `The next step resets ${joinList(undone)}.` : "";
+}
+
 function stepFrom(state: StudyState, next: NextMove | undefined, isFirst: boolean): Step {
   const { host } = state;
   if (next && hasSteps(state)) return { kind: "move", after: "", label: next.label, state: withMove(state, next.move) };
@@ -90,10 +100,12 @@ function stepFrom(state: StudyState, next: NextMove | undefined, isFirst: boolea
   if (tried) return tried;
   const visited = visitedFindings(state);
   const following = visited.length < FINDINGS_MAX && groupFindings(host).featured.find((one) => !visited.includes(one));
-  if (!following) return { kind: "end", after: "", label: "Sum up", state: atOwnSettings(state) };
+  const onward = following ? openStudy(host, { scenario: following.id }) : atOwnSettings(state);
+  const after = undoneBy(state, onward);
+  if (!following) return { kind: "end", after, label: "Sum up", state: onward };
   const question = questionOf(following);
   const label = question ? `Next: ${question}` : "Next finding";
-  return { kind: "finding", after: "", label, state: openStudy(host, { scenario: following.id }) };
+  return { kind: "finding", after, label, state: onward };
 }
 
 /** Returns what to say in place of a headline that repeats the previous passage, or undefined if it is all news. */

@@ -75,6 +75,13 @@ describe("a derived lesson", () => {
     expect(tried).toEqual([...new Set(tried)]);
   });
 
+  it("says so before it takes the reader's change back", () => {
+    const [tried, left, next] = states.at(-1)!.article!;
+    const { title } = study.parameters.find(({ id }) => id === tried!.setting)!;
+    expect(left!.after).toContain(`resets “${title}” to`);
+    expect(next!.after).not.toContain("resets");
+  });
+
   it("goes on after a reload, and starts over at its first finding", () => {
     const restored = fromSavedStudy(study, savedLabSchema.parse(JSON.parse(JSON.stringify(toSavedStudy(states[3]!)))));
     expect(walk(restored).at(-1)!.article).toEqual(states.at(-1)!.article);

@@ -7,6 +7,7 @@ import { listedChallenges } from "../../../src/lab-kit/play/challenges";
 import { isDeadEnd } from "../../../src/lab-kit/play/choices";
 import { promptAt, verdictOnPrediction } from "../../../src/lab-kit/play/first-moves";
 import { contrastCaptions } from "../../../src/lab-kit/play/decision-question";
+import { laterParts, planAhead } from "../../../src/lab-kit/play/lesson-plan";
 import { passagesOf } from "../../../src/lab-kit/play/passages";
 import { saveTurn } from "../../../src/lab-kit/play/saved-turn";
 import { replayWithSlider, sliderAt } from "../../../src/lab-kit/play/slider";
@@ -108,6 +109,12 @@ describe.each(
     expect(states[harmed]!.mode.turn.won).toEqual(states.find(lacksRule)!.mode.turn.won);
   });
 
+  it("does not look finished before its end, and its progress never falls", () => {
+    const dots = play(lab, 0).map((state) => outcome(state).progress!);
+    expect(dots.map(({ made, count }) => made === count).indexOf(true)).toBe(dots.length - 1);
+    expect(dots.map(({ made }) => made)).toEqual([...dots.keys()]);
+  });
+
   it("has one right answer, and replies to the others", () => {
     const asking = play(lab, 0).find((state) => lacksRule(state) && buttons(state).length > 1)!;
     const verdicts = buttons(asking).map((offer) => verdictOnPrediction(press(asking, offer).mode.turn)!);
@@ -123,6 +130,19 @@ describe.each(
     expect(articleOf(restarted)).toEqual(articleOf(states.find(lacksRule)!));
     expect(articleOf(update(restarted, { kind: "start over" }))).toEqual(articleOf(open(lab)));
   });
+});
+
+it("tells a derived lesson's steps before the state that they lead to", () => {
+  const told = play(findLab("locks")!, 0).map((state) => `${outcome(state).title} ${outcome(state).text}`);
+  expect(told).toContainEqual(expect.stringMatching(/A releases the lock\..* B holds the lock/));
+  expect(told).toContainEqual(expect.stringMatching(/B writes .* B releases the lock\. The lock is free/));
+});
+
+it("plans a lesson's later parts a little at a time", () => {
+  const lab = labFrom({ "own.lab.ts": template("two-phase-commit") });
+  const slices = Array.from({ length: 20 }, () => planAhead(lab));
+  expect([slices[1], slices.at(-1)?.length]).toEqual([undefined, 2]);
+  expect(laterParts(lab)).toBe(slices.at(-1));
 });
 
 it.each([
@@ -241,6 +261,11 @@ describe("a simulation without a lesson or goals of its own", () => {
     expect(expectWholeLesson(own, 0).length).toBeGreaterThan(1);
     expect([listedChallenges(own).length, own.thrown()]).toEqual([own.rules.length, undefined]);
     expect(articleOf(play(own, 0).at(-1)!).join()).toMatch(/held in this run/);
+  });
+
+  it("gives no verdict on a run in which the code throws", () => {
+    const source = template("two-phase-commit").replace("Decide: (state, { decision }) => (", "$&JSON.parse(''), ");
+    expect(articleOf(play(labFrom({ "own.lab.ts": source }), 0).at(-1)!).join()).toContain("code has failed");
   });
 
   it("draws no conclusion that its run does not bear out", () => {

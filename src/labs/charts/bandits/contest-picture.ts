@@ -194,7 +194,7 @@ function headline({ runs, shown }: Contest): kit.Headline {
   const runnerUp = others.find(({ contender }) => contender === shown && contender !== "fixed");
   if (runnerUp && runnerUp.lag < fixed.lag) {
     const share = kit.wholePercent((100 * (fixed.lag - runnerUp.lag)) / (fixed.lag - best.lag));
-    return kit.rich`In this run, the ${the(shown)} gets ${share} of the ${the(best.contender)}’s gain.`;
+    return kit.rich`In this run, the ${the(shown)} gets ${share} of the ${the(best.contender)}’s lead over the fixed rule.`;
   }
   const saving = kit.wholePercent(100 * (1 - best.lag / fixed.lag));
   return kit.rich`In this run, the ${the(best.contender)} wins, with ${saving} less lag than the fixed rule.`;

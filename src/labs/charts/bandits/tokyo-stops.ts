@@ -63,7 +63,7 @@ function ownStops(play: (moves: string) => SteeredTokyo): readonly LessonStop<St
     (tokyo) => ({
       title: "You are Tokyo",
       paragraphs: [
-        rich`You have five peers, and ${`${OWN_CALLS}`} calls to make. All that you will learn from a call is its ${strong("reward")}.`,
+        rich`You have five peers, and ${`${OWN_CALLS}`} calls to make. A call tells you only about the peer that you called, and earns you a ${strong("reward")}.`,
       ],
       offers: [callOffer(armOf("Paris"), "")],
       accepts: callsStranger(tokyo),

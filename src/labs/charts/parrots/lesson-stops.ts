@@ -54,7 +54,7 @@ export const stops: readonly LessonStop<Writing>[] = [
     return {
       title: "Now there is a real choice",
       paragraphs: [
-        rich`You have read ${quoted(context)} before ${`${choices.length}`} different words, and the colours show on which shelves. Play safe, and stay among the notices with “${place}”.`,
+        rich`You have read ${quoted(context)} before ${`${choices.length}`} different words, and the colours show on which shelves. Any that you have read is possible, so stay among the notices with “${place}”.`,
         rich`${quoted([...words, place])} sounds just like a harbour notice, and you have read every step of it. Is it one of the port’s rules?`,
       ],
       offers: answers.map((answer) => ({ ...answer, moves: wordMoves(moves, `${place} .`) })),
@@ -68,7 +68,7 @@ export const stops: readonly LessonStop<Writing>[] = [
         isReal
           ? rich`The port does have this rule, but you had no way of knowing. Had you begun with “dance”, the same steps would have led to a rule that is on no page.`
           : rich`Its beginning comes from one notice and its end from another. A visitor would obey it, and nothing in your tally could have warned you, because it records what is ${strong("likely")} and not what is true.`,
-        rich`A real parrot does not even play safe. It draws each word at random, with a ticket for every time that it has read it. Go back to “on the”, and suppose that a long shot comes up.`,
+        rich`A real parrot does not even keep to one shelf. It draws each word at random, with a ticket for every time that it has read it. Go back to “on the”, and suppose that a long shot comes up.`,
       ],
       // A lucky sentence bears out neither prediction.
       ...(!isReal && { answer: INVENTED }),

@@ -71,7 +71,7 @@ export const firstMoves: FirstMoves<F4Types> = [
     spareBlocks(view) === view.settings.parity - 1 && {
       title: "Ten blocks rebuild the photo",
       text:
-        "There are ten unknowns, so the decoder needed ten blocks. This is a *Reed-Solomon code*. A read now keeps ten disks busy instead of one, which f4 can afford because old photos are rarely viewed.\n\n" +
+        "Each parity block blends all ten blocks of photos, so the decoder needed one of them, and the nine others to take out of the blend. This is a *Reed-Solomon code*. A read now keeps ten disks busy instead of one, which f4 can afford because old photos are rarely viewed.\n\n" +
         "Three blocks were not needed. Let us see whether they can really be spared.",
       answer: formatCount(view.settings.data, "block"),
       ...failLast(view),

@@ -76,7 +76,8 @@ export const causes: Readonly<Record<Rules, (run: Counterexample<FastPaxos>) => 
     });
     const [first] = twice;
     if (!first) return [];
-    return phrase`${nodeList(twice.map(({ by }) => by))} voted for ${valuePhrase(
+    const alike = twice.filter(({ value }) => value === first.value);
+    return phrase`${nodeList(alike.map(({ by }) => by))} voted for ${valuePhrase(
       first.value,
     )} and then, in the same round, for ${valuePhrase(first.again)}. Each value got a quorum of votes.`;
   },

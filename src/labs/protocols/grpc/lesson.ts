@@ -172,7 +172,7 @@ export const firstMoves: FirstMoves<GrpcTypes> = [
       charges === 1 && {
         title: "One retry suits both failures",
         text:
-          "The server had not charged this ID, so now it did. The client never learned which failure it had met, and did not need to.\n\n" +
+          "The server had not charged this ID, so now it did, and the statement has one line for each of the two purchases. The client never learned which failure it had met, and did not need to.\n\n" +
           "A failed call may or may not have run. Retries make it run at least once, and the ID makes it count at most once. gRPC supplies the deadline, but never retries once it has passed, so both the retry and the ID check are up to you.",
         answer: amount(charges),
       }

@@ -168,7 +168,7 @@ export const firstMoves: FirstMoves<RaftTypes> = [
         view.recent[0]?.request === undefined && {
           isAstray: true,
           title: `${leader.id} leads without ${name}`,
-          text: `${leader.id} is elected, and knows nothing of ${name}. Followers make their logs match the leader's, so see what its first write does.`,
+          text: `To allow that vote, we have switched off one of Raft's rules. ${leader.id} is elected, and knows nothing of ${name}. Followers make their logs match the leader's, so see what its first write does.`,
           ...write(leader, view),
         }
       );

@@ -20,6 +20,8 @@ export interface Track {
 /** The distance between tested positions, and the margin that covers the positions between them. */
 const SAMPLE_STEP = 6;
 const MARGIN = 2;
+/** More than any screen needs, but a picture may put a mark far beyond its edge. */
+const SAMPLES_MAX = 1000;
 const FIRST_SHARE = 0.1;
 const LAST_SHARE = 0.9;
 const BEYOND_CUT = 0.85;
@@ -32,7 +34,7 @@ export function labelRectAt({ route, size, start, end, offset }: Track, share: n
 }
 
 function samplesOf(route: Route, start: number, end: number): readonly number[] {
-  const count = Math.ceil((lengthOf(route) * (end - start)) / SAMPLE_STEP);
+  const count = Math.min(Math.ceil((lengthOf(route) * (end - start)) / SAMPLE_STEP) || 0, SAMPLES_MAX);
   return Array.from({ length: count + 1 }, (_, at) => lerp(start, end, count === 0 ? 0 : at / count));
 }
 

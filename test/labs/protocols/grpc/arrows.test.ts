@@ -43,7 +43,7 @@ it("names each arrow after “Check at the till”, and marks the failure when a
   const clip = clipsOf(["number"])[0]!;
   const { arrows, names } = timelineAt(clip, clip.to);
   const named = arrows.map(({ id }) => names.find((name) => name.id === `${id} text`));
-  expect(named.map((name) => name?.text)).toEqual(["pay, ID 1", "part 1", "UNAVAILABLE", "again", "part 1"]);
+  expect(named.map((name) => name?.text)).toEqual(["pay, ID 1", "part 1", "UNAVAILABLE", "ID 1 again", "part 1"]);
   expect(named[2]!.at).toBe(arrows[2]!.arrived);
   const arrival = clip.run.steps.findIndex(
     ({ action }, at) => action.type === "deliver" && JSON.stringify(clip.run.events[at]).includes("UNAVAILABLE"),

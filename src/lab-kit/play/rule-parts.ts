@@ -101,7 +101,9 @@ function withoutRule(pair: Pair, isFirst: boolean): LessonPart {
       ? { ...pause, text: paragraphs(story, `**${sentences(harm.headline)}** ${sentences(cause, outcome)}`.trim()) }
       : {
           title: harm.headline,
-          text: paragraphs(sentences(cause), sentences(story && `*How it ended:* ${story}`, outcome)) || "That is the harm that the missing rule allows.",
+          text:
+            paragraphs(sentences(cause), sentences(story && `*How it ended:* ${story}`, outcome)) ||
+            "That is the harm that the missing rule allows.",
           answer: question ? undefined : "Yes",
         };
   return partAlong(broken, isFirst ? "Continue: what could go wrong?" : "Continue with a second danger", [

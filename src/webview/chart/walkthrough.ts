@@ -86,6 +86,7 @@ const atOwnSettings = (state: StudyState): StudyState => ({
 
 /** Says which of the reader's changes a step is about to take back. */
 function undoneBy(state: StudyState, onward: StudyState): string {
+  if (onward.study !== state.study) return "";
   const own = atOwnSettings(state).settings;
   const undone = state.study.parameters
     .filter(({ id }) => state.settings[id] !== own[id] && state.settings[id] !== onward.settings[id])

@@ -40,6 +40,8 @@ export interface SimulatedBlocks {
 
 /** Its `markdown` is all of its blocks, in order. */
 export interface SimulatedRemark extends WrittenRemark {
+  /** Its number in the model's reply. The first shows the normal case. */
+  readonly number: number;
   /** Its passage in the paper's text. */
   readonly span: TextSpan;
   /** The id of the rule that it has a switch for. */

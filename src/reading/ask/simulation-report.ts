@@ -6,6 +6,8 @@ import type { DraftedSimulation, OpenQuestion } from "./simulation-draft";
 /** The news of a simulation, in plain text. */
 export interface Arrival {
   readonly title: string;
+  /** The position, among its remarks in the paper's order, of the one that introduces the story. */
+  readonly opening: number;
   /** Each is a label and its text. */
   readonly facts: readonly (readonly [string, string])[];
   readonly questions: readonly Pick<OpenQuestion, "rule" | "question">[];
@@ -15,13 +17,16 @@ const withoutFullStop = (text: string): string => text.replace(/\.$/, "");
 
 function checkedText({ scope, checked: { promise, states, faults, rules } }: DraftedSimulation): string {
   const searched = `${formatCount(states, "state")} of ${withoutFullStop(scope)}`;
-  const injected = faults.length > 0 ? joinList(faults) : "no faults";
-  const needed = rules.length === 1 ? "its one rule" : `any one of its ${rules.length} rules`;
-  return `“${withoutFullStop(promise)}” holds in all ${searched}, with ${injected}, and fails without ${needed}.`;
+  // The scope may name a fault that the code itself plays, such as a lying server.
+  const injected = faults.length > 0 ? joinList(faults) : "no crashes or network faults";
+  const needed =
+    rules.length === 1 ? "the one rule" : `${rules.length === 2 ? "either" : "any one"} of the ${rules.length} rules`;
+  return `“${withoutFullStop(promise)}” holds in all ${searched}. The checker injected ${injected}. The property fails without ${needed}.`;
 }
 
 export const arrivalOf = (simulation: DraftedSimulation): Arrival => ({
   title: simulation.title,
+  opening: Math.max(0, simulation.remarks.findIndex(({ number }) => number === 1)),
   facts: [
     ["Checked", checkedText(simulation)],
     ...(simulation.omissions ? [["Not simulated", withFullStop(simulation.omissions)] as const] : []),

@@ -39,7 +39,7 @@ const remarkRules = `Three to five remarks, numbered, each for a reader who may 
 - The title is the reader's question, in at most 60 characters.
 - Passage: copy 6 to 10 consecutive words that start the passage and occur only once in the paper, then "…" and a few words that end it. Copy exactly, and avoid formulas and citations. A passage is at most five sentences of running text, or part of one, and overlaps no other. Spread the passages over the paper where you can. In a remark with a rule, put ~~ around the words that its inPaper marks, or around their first few.
 - With it and Without it say what a person ends up with, in at most 45 characters each. Cause is one sentence on the run without the rule.
-- Departures gives the positions, from 1, of the simplifications on which this remark's claim or its run's outcome rests. We print them beside the remark.
+- Departures gives the positions, from 1, of the simplifications on which this remark's claim or its run's outcome rests. We show them with the remark.
 - One paragraph of at most 65 words answers the title. Say nothing that you have not found in the paper or in your run, and never present a choice of yours as the paper's. Use plain text without quotation marks.
 - Two to five numbered steps follow, in the run's order. Each links a few words to a moment of the scenario, and says only what has happened by then. The scene runs from the first step's moment to the last's, so keep those at most about 12 steps apart.
 - Keep is only for a remark without a rule. It names the one to three moments whose messages stay in its last picture.`;

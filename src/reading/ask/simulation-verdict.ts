@@ -165,7 +165,7 @@ function finished(parts: DraftParts, remarks: readonly DraftRemark[], facts: Dra
     scope: phraseOf(parts.scope),
     omissions: phraseOf(parts.omissions),
     departures,
-    remarks: remarks.flatMap(({ span, heading, rule, ...remark }, index) => {
+    remarks: remarks.flatMap(({ number, span, heading, rule, ...remark }, index) => {
       const admitted = departures.filter(
         (each, at) => remark.departures.includes(at + 1) || (index === 0 && unclaimed.includes(each)),
       );
@@ -173,7 +173,7 @@ function finished(parts: DraftParts, remarks: readonly DraftRemark[], facts: Dra
         .filter((each) => each.rule === rule)
         .map(({ question }) => `**An open question:** ${inertLine(question)}`);
       const blocks = { ...remark.blocks, caveats: [...admitted.map(caveatOf), ...asked] };
-      return span ? { span, heading, rule, blocks, markdown: remarkMarkdown(blocks) } : [];
+      return span ? { number, span, heading, rule, blocks, markdown: remarkMarkdown(blocks) } : [];
     }),
     checked: { promise: plainLine(promise, fieldLengthMax), states, faults, rules },
     questions,

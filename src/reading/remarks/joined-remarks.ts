@@ -3,6 +3,7 @@
 //   > [Why seal the old log?](lab:delos/late#bought "joins: to-seal-the-current-chain; keep: rejected")
 //
 // Neither text is rewritten, so each can be corrected, and the run stands alone if the other has gone.
+import { formatCount } from "../../base/text";
 import { escapeHtml } from "../markdown/escape";
 import type { LabRegistry } from "../model/session";
 import type { Remark, SimulationReport, WalkthroughStep } from "./remark";
@@ -34,14 +35,28 @@ export const reportOn = (
         details: [`Before the edit: ${summary}`, ...details],
       };
 
-/** Labels a remark that shows a drafted simulation, and sets its departures from the paper apart from its answer. */
-export const withReport = (remark: Remark, simulation: SimulationReport): Remark => ({
-  ...remark,
-  simulation,
-  paragraphs: remark.paragraphs.map((html, at) =>
-    at > 0 && isDeparture(html) ? `<small class="departure">${html}</small>` : html,
-  ),
-});
+const isHarmless = (departure: string): boolean => departure.endsWith("Safety does not depend on it.");
+
+/**
+ * Labels a remark that shows a drafted simulation. A run may have several departures, which would crowd out its picture,
+ * so the label counts the harmless ones and unfolds to them. The others stay in view, set apart from the answer.
+ */
+export function withReport(remark: Remark, simulation: SimulationReport): Remark {
+  const departures = remark.paragraphs.slice(1).filter(isDeparture);
+  const folded = departures.filter(isHarmless);
+  const count = folded.length > 0 ? ` This run has ${formatCount(folded.length, "simplification")}.` : "";
+  return {
+    ...remark,
+    simulation: {
+      ...simulation,
+      summary: simulation.summary + count,
+      details: [...new Set([...folded, ...simulation.details])],
+    },
+    paragraphs: remark.paragraphs
+      .filter((html) => !folded.includes(html))
+      .map((html) => (departures.includes(html) ? `<small class="departure">About this run. ${html}</small>` : html)),
+  };
+}
 
 const headed = ({ scene }: Remark, html: string): string => `<strong>${escapeHtml(scene.headline)}</strong> ${html}`;
 

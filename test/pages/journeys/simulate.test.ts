@@ -84,7 +84,7 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     await pane()
       .getByRole("link", { name: /So that no confirmed sale is lost/ })
       .waitFor();
-    await pane().getByText("Left out: clients’ retries").first().waitFor();
+    await pane().getByText("This run has 1 simplification").waitFor();
     await picture(page).waitFor();
     expect(await bars(page).count()).toBe(4);
     await wear(page, "Light Modern");

@@ -77,12 +77,12 @@ type ArrivalProps = Props & { readonly arrival: NonNullable<SimulationStatus["ar
 
 /** Nothing moves until the reader asks to be shown. */
 function ArrivalCard({ arrival, status, remarks, sectionOf, show }: ArrivalProps): JSX.Element {
-  const { lab, title, facts, questions } = arrival;
+  const { lab, title, opening, facts, questions } = arrival;
   const own = remarks.filter(({ simulation }) => simulation?.lab === lab);
   const sections = [...new Set(own.flatMap((remark) => sectionOf(remark) ?? []))];
   const close = (): void => status.dispatch({});
   const showing = (rule?: string) => (): void => {
-    const remark = own.find(({ scene }) => scene.switches.some(({ id }) => id === rule)) ?? own[0];
+    const remark = own.find(({ scene }) => scene.switches.some(({ id }) => id === rule)) ?? own[opening] ?? own[0];
     close();
     if (remark) show(remark, rule);
   };

@@ -119,8 +119,16 @@ it("a draft that passes joins the remark on its passage, and says what was check
     ["What stops a primary that is still alive?", "run"],
     ["Is a second quick?", "title"],
   ]);
-  expect(remarks[1]!.simulation!.details[0]).toMatch(/at most once” holds in all [\d,]+ states.*crash.*its 2 rules/);
-  expect(remarks[2]!.paragraphs.join()).toContain("Differs from the paper");
+  expect(remarks[1]!.simulation!.details).toContainEqual(
+    expect.stringMatching(/at most once” holds in all [\d,]+ states.*injected.*crash.*either of the 2 rules/),
+  );
+  expect(remarks[2]!.simulation!.details[0]).toContain("Differs from the paper");
+});
+
+it("the news of a simulation leads to its normal case, wherever in the paper that is", async () => {
+  const swapped = tandemReply.replaceAll(/^Remark ([13]):/gm, (_, number) => `Remark ${4 - Number(number)}:`);
+  const { saved } = await converse([swapped, soundReview]);
+  expect(saved).toMatchObject([{ arrival: { opening: 2 } }]);
 });
 
 it("“no protocol” is remembered for a paper, but not for one passage", async () => {

@@ -87,6 +87,26 @@ it("a run joins the remark on its passage, which keeps its id, its words, its ev
   ]);
 });
 
+it("a run's harmless departures are counted in its label, and any other stays beside its answer", () => {
+  const departures = [
+    "**Left out:** retries. Safety does not depend on it.",
+    "**The paper is silent:** Bob waits. Safety depends on it.",
+    "**Left out:** reads. Safety does not depend on it.",
+  ];
+  const markdown = joining.markdown.replace("**Differs from the paper:** One log.", departures.join("\n\n"));
+  const { paragraphs, simulation } = parse(added([{ ...joining, markdown }])).remarks[1]!;
+  const words = (html: string): string => html.replaceAll(/<.*?>/g, "");
+  expect(paragraphs.slice(1).map(words)).toEqual([
+    "About this run. The paper is silent: Bob waits. Safety depends on it.",
+  ]);
+  expect(simulation!.summary).toBe("Checked for two. This run has 2 simplifications.");
+  expect(simulation!.details.map((html) => words(html).split(".")[0])).toEqual([
+    "Left out: retries",
+    "Left out: reads",
+    "Left out: crashes",
+  ]);
+});
+
 it.each(["\n", "\r\n"])("other runs take their places in the paper's order, and no line changes (%j)", (ending) => {
   const before = commentary.replaceAll("\n", ending);
   const runs = [

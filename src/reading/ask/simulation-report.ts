@@ -26,7 +26,10 @@ function checkedText({ scope, checked: { promise, states, faults, rules } }: Dra
 
 export const arrivalOf = (simulation: DraftedSimulation): Arrival => ({
   title: simulation.title,
-  opening: Math.max(0, simulation.remarks.findIndex(({ number }) => number === 1)),
+  opening: Math.max(
+    0,
+    simulation.remarks.findIndex(({ number }) => number === 1),
+  ),
   facts: [
     ["Checked", checkedText(simulation)],
     ...(simulation.omissions ? [["Not simulated", withFullStop(simulation.omissions)] as const] : []),

@@ -38,7 +38,7 @@ describe("a request", () => {
   });
 
   it("speaks of related texts only if it has some", () => {
-    expect(request()?.text).toContain("The related texts");
+    expect(request()?.text).toMatch(/The related texts .* A model may have drafted them/);
     expect(request({ related: [], paper: undefined })?.text).not.toContain("related texts");
   });
 

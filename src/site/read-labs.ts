@@ -89,12 +89,13 @@ export async function compileUserLab(
       refuseOutsideLink(folder, step.value);
       step = compiler.next(await readText(join(folder, step.value)));
     }
-    const { code, paths } = step.value;
+    const { code, paths, isDraft } = step.value;
     const answer = paths.find((path) => path.endsWith(extension) && isExercise(path.slice(0, -extension.length)));
     if (answer !== undefined && !mayUseAnswers)
       throw new SourceError(`It imports ${answer}, an exercise answer. Add "answers" to "publish" in season.md.`);
     const isTrusted = isOwnCode(folder, step.value);
-    const module = `export default ${JSON.stringify({ lab: id, version: 1, code, isTrusted })};\n`;
+    const compiled = { lab: id, version: 1, code, isTrusted, ...(isDraft && { isDraft }) };
+    const module = `export default ${JSON.stringify(compiled)};\n`;
     return { module, isTrusted, sources: await readTexts(paths.map((path) => join(folder, path))) };
   } catch (error) {
     if (!isSourceError(error)) throw error;

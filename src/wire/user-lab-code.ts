@@ -8,5 +8,7 @@ export const userLabCodeSchema = z.object({
   code: z.string(),
   /** Lets the code run directly. Any other runs in the sandbox. */
   isTrusted: z.optional(z.boolean()),
+  /** Set if a language model wrote the code. */
+  isDraft: z.optional(z.boolean()),
 });
 export type UserLabCode = z.infer<typeof userLabCodeSchema>;

@@ -130,6 +130,7 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     const opened = (await window.frameWith(".read-paper[aria-busy=false]")).page();
     await opened.locator(".remark-bar.has-pane").first().waitFor();
     await opened.getByRole("region", { name: "Simulation" }).getByText("Make it work").first().waitFor();
+    await opened.getByRole("region", { name: "Simulation" }).getByText("A language model wrote this").waitFor();
     await takePicture(opened, "simulate-h-lesson");
   });
 

@@ -273,7 +273,7 @@ export class UserLabs implements vscode.Disposable {
       this.#problems.set(uri, isSame ? before.problem : undefined);
       if (isSame) return before;
       const compilation: Compilation = {
-        code: { lab: id, version: (before?.code.version ?? 0) + 1, code, isTrusted },
+        code: { lab: id, version: (before?.code.version ?? 0) + 1, code, isTrusted, ...(isDraft && { isDraft }) },
         files: paths.map((path) => vscode.Uri.joinPath(folder, path).toString()),
       };
       this.#compilations.set(id, compilation);

@@ -3,6 +3,7 @@ import type { JSX } from "preact";
 import { useEffect, useState } from "preact/hooks";
 import type { Exercise, UserLab } from "../../../lab-kit/user-lab";
 import { useStore } from "../../platform/store";
+import { DraftedLabel } from "../../player/drafted-label";
 import { ScopeSectionsView } from "../../player/search/scope-view";
 import { Alert } from "../../ui/alert";
 import { Button } from "../../ui/button";
@@ -14,7 +15,13 @@ export function UserLabBar({ store, actions }: PageProps): JSX.Element | null {
   if (problem !== undefined)
     return <Alert kind="banner" text={lab ? `${problem} This is the last version that ran.` : problem} />;
   if (!lab) return null;
-  if (!lab.exercise) return <Alert kind="banner" text={failure} />;
+  if (!lab.exercise)
+    return (
+      <>
+        <DraftedLabel lab={lab.id} />
+        <Alert kind="banner" text={failure} />
+      </>
+    );
   return <ExerciseView lab={lab} exercise={lab.exercise} actions={actions} />;
 }
 

@@ -54,6 +54,9 @@ export function compileDraft(lab: string, text: string): Promise<CompiledDraft> 
 /** Returns whether a simulation can be rendered: it is built in, or it has already run in this page. */
 export const isLabRenderable = (id: string): boolean => isShipped(id) || userLabCode.has(id);
 
+/** Returns whether a language model wrote a simulation that this page has loaded. */
+export const isDraftedLab = (id: string): boolean => userLabCode.get(id)?.isDraft === true;
+
 const isShipped = (id: string): boolean => Object.hasOwn(scenarioIds, id);
 const isWorkspaceLab = (id: string): boolean => userLabPort !== undefined && !isShipped(id);
 

@@ -63,6 +63,8 @@ export interface Stop extends MinutedQuestion, Drafted {
   readonly rule?: Switch | undefined;
   /** Says which simulation an answer's run is in. */
   readonly runCaption?: string | undefined;
+  /** The steps that an answer cites. Set only if `run` is the one below that answer. */
+  readonly answerSteps?: readonly Readonly<Record<"first" | "last", number>>[] | undefined;
   /** The names with which the presenter saw their run. */
   readonly casts?: Casts | undefined;
   /** Set on a figure that was chosen because the presenter asked about it. */

@@ -149,7 +149,7 @@ function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null
   const note = agenda.papers.find(({ id }) => id === source.reading)?.note;
   const warning = editionWarning(note, progress.detour ? progress.detour.label : stop.spot?.figure?.name);
   const isRevealed = Boolean(progress.detour) || view.isRevealed;
-  const { remark, question, casts: own, runCaption }: Partial<Stop> = progress.detour ? {} : stop;
+  const { remark, question, casts: own, runCaption, answerSteps }: Partial<Stop> = progress.detour ? {} : stop;
   const casts =
     own ?? (remark ? (source.publicCasts ?? source.casts) : castsFor(guides, question?.reading ?? source.reading));
   const lab = run?.target.lab ?? view.without?.lab;
@@ -174,7 +174,7 @@ function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null
     return (
       <RunStage
         key={JSON.stringify(run)}
-        {...{ run, casts, isRevealed }}
+        {...{ run, casts, isRevealed, answerSteps }}
         note={runNote}
         setStepper={view.isStepped && !progress.detour ? meeting.setStepper : undefined}
         cited={progress.detour ? undefined : progress.cited}

@@ -4,6 +4,7 @@ import { ellipsise, upperFirst } from "../../base/text";
 import { studyIds } from "../../labs/descriptions";
 import { type AnswerPicture, pictureOf } from "../../reading/ask/pictures";
 import { readSavedReply } from "../../reading/ask/saved-reply";
+import { stepsCitedIn } from "../../reading/ask/step-citations";
 import { escapeHtml } from "../../reading/markdown/escape";
 import { unlinked } from "../../reading/meeting/agenda";
 import { isOnAgenda } from "../../reading/meeting/agenda-notes";
@@ -136,6 +137,7 @@ function answerStop(
     answer,
     run: target ? (directed ? runOf({ ...target, step: undefined }) : { ...runOf(target), waits: true }) : pictured,
     runCaption: caption,
+    answerSteps: target && stepsCitedIn(reply),
     casts: target?.casts,
     rule: picture?.kind === "rule" ? { lab: picture.rule.lab, id: picture.rule.id, sentence: "" } : undefined,
   };

@@ -14,6 +14,7 @@ import {
 } from "../../reading/model/scene";
 import type { CitedSteps } from "../../reading/ask/step-citations";
 import { useGuideLab } from "../player/guide-lab";
+import { citedClip } from "../session/ask/answer-clip";
 import { ChartScene } from "../stage/chart-scene";
 import { useClipPlayback } from "../player/clip/clip-playback";
 import { ClipView } from "../stage/clip-view";
@@ -34,6 +35,8 @@ interface RunProps {
   readonly isRevealed: boolean;
   /** The steps to play, in place of the whole run. */
   readonly cited?: CitedSteps | undefined;
+  /** Set for an answer's run, which stops where it does below the answer. */
+  readonly answerSteps?: readonly CitedSteps[] | undefined;
   /** Set if the leader steps through the run, which then does not play by itself. */
   readonly setStepper?: ((stepper: Stepper | undefined) => void) | undefined;
 }
@@ -106,12 +109,14 @@ export function PlayedStage({ clip }: { readonly clip: Clip }): JSX.Element {
 function CuedRun({ lab, run: { target, ...options }, ...props }: RunProps & { readonly lab: Lab }): JSX.Element {
   const { run, ...place } = target;
   const played = useMemo(() => playCue(lab, { ...run, ...place }, options), [lab]);
-  return <Run {...props} played={played} hidden={options.hide} />;
+  return <Run {...props} played={played} hidden={options.hide} turnFrom={run?.turn?.from} />;
 }
 
 interface PlayedProps extends Omit<RunProps, "run"> {
   readonly played: CueRun;
   readonly from?: number;
+  /** The state from which the run has a reader's or a model's moves. */
+  readonly turnFrom?: number | undefined;
   readonly hidden?: readonly string[] | undefined;
 }
 
@@ -121,16 +126,19 @@ const focusNext = (selector: string): void =>
     document.querySelector<HTMLElement>(`.meeting-run ${selector}`)?.focus({ preventScroll: true }),
   );
 
-function Run({ played, from = 0, isRevealed, hidden = [], cited, setStepper }: PlayedProps): JSX.Element {
+function Run(props: PlayedProps): JSX.Element {
+  const { played, from = 0, turnFrom = 0, isRevealed, hidden = [], cited, answerSteps, setStepper } = props;
   const setUp = useMemo(() => played.waitsAt ?? setUpOf(played, played.to), [played]);
   const isStepped = setStepper !== undefined;
   const opensAt = played.waitsAt ?? played.from ?? 0;
   const restsAt = isStepped ? (opensAt < played.to ? opensAt : 0) : Math.min(cited?.last ?? played.to, played.to);
   const showsAll = isRevealed || isStepped;
-  const clip = useMemo(
-    () => (showsAll ? clipOf(played, 0, played.to, { restsAt }) : clipOf(played, 0, setUp, { hidden })),
-    [played, isRevealed, cited],
-  );
+  const clip = useMemo(() => {
+    if (!showsAll) return clipOf(played, 0, setUp, { hidden });
+    return answerSteps
+      ? citedClip(played, [opensAt, turnFrom], answerSteps, { restsAt })
+      : clipOf(played, 0, played.to, { restsAt });
+  }, [played, isRevealed, cited]);
   const [wasRevealed] = useState(isRevealed);
   const [wasStepped] = useState(isStepped);
   // A run that waited at its end has nothing left to play, so it starts again.
@@ -143,7 +151,7 @@ function Run({ played, from = 0, isRevealed, hidden = [], cited, setStepper }: P
   const [turn, setTurn] = useState<Takeover>();
   useLayoutEffect(() => setTurn(undefined), [clip]);
   const canGoOn = !turn && status.state < clip.to;
-  const canGoBack = !turn && status.state > restsAt;
+  const canGoBack = !turn && status.state > Math.max(restsAt, clip.from);
   useLayoutEffect(() => {
     setStepper?.({
       forward: canGoOn ? () => playback.step(1) : undefined,

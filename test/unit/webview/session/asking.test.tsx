@@ -276,6 +276,21 @@ test.each(["personal", "group"] as const)("text typed before the answer to a %s 
   expect(control("Ask a follow-up").value).toBe("And when?");
 });
 
+test("a follow-up that is entered while an answer arrives stays in the box, and can then be asked", async () => {
+  const note = noteOf({});
+  const page = openSession([note]);
+  await page.open(note);
+  await page.act(allow);
+  await page.begin("It exp");
+  await page.fill("And when?", "Ask a follow-up");
+  await page.press("Enter");
+  await page.receive("ires.");
+  expect([control("Ask a follow-up").value, page.sent.length]).toEqual(["And when?", 1]);
+  await page.press("Enter");
+  await settle();
+  expect(page.sent[1]).toContain("<question>\nAnd when?");
+});
+
 test("two PDFs with the same text need separate consent", () => {
   const keyOf = (fingerprint: string): string =>
     consentKeyOf({ pdf: { fingerprints: [fingerprint, null] }, passages: { paper: { text: "A lease." } } } as never);

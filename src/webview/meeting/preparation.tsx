@@ -2,7 +2,7 @@
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import { uniqueBy } from "../../base/maps";
-import { formatCount } from "../../base/text";
+import { ellipsise, formatCount } from "../../base/text";
 import { withCurlyQuotes } from "../../reading/markdown/escape";
 import { acceptedIds, titled, withStopsDropped } from "../../reading/meeting/arrangement";
 import { spareStops, type Stop } from "../../reading/meeting/running-order";
@@ -44,6 +44,17 @@ export function useOffers({ source, talk, playedRuns, allStops, isPreparing }: M
   }, [allStops, playedRuns.length, isPreparing]);
 }
 
+const droppedNamesMax = 3;
+const droppedNameLengthMax = 40;
+
+function droppedMessage(dropped: readonly Stop[]): string {
+  const names = dropped
+    .slice(0, droppedNamesMax)
+    .map(({ kind, label, heading }) => `“${kind === "paper" ? label : ellipsise(heading, droppedNameLengthMax)}”`);
+  const rest = dropped.length - names.length;
+  return `Dropped ${new Intl.ListFormat("en-GB").format(rest > 0 ? [...names, `${rest} more`] : names)}.`;
+}
+
 interface BarProps extends Props {
   readonly offerCount: number;
   readonly isOffering: boolean;
@@ -57,7 +68,7 @@ export function PreparationBar({ meeting, offerCount, isOffering, toggleOffers }
     const undo = (): void =>
       changeTalk((before) => trimmed.reduce((result, id) => withEntry(result, id, { isIncluded: undefined }), before));
     changeTalk((before) => withStopsDropped(before, trimmed));
-    announce(`Dropped ${formatCount(trimmed.length, "suggested stop")}.`, { name: "Undo", act: undo });
+    announce(droppedMessage(stops.filter(({ id }) => trimmed.includes(id))), { name: "Undo", act: undo });
     document.querySelector<HTMLElement>("#meeting-line")?.focus();
   };
   return (
@@ -154,7 +165,10 @@ export function Offers({ meeting, offers }: Props & { readonly offers: readonly 
   );
   return (
     <aside class="meeting-offers" aria-label="My notes and answers">
-      <p>Tick what the room should see.</p>
+      <p>
+        Tick what the room should see.
+        {withheld > 0 && ` Not offered: ${formatCount(withheld, "note")} that may be private.`}
+      </p>
       {groupOrder.map((title) => {
         const own = offers.filter(({ stop }) => groupOf(stop) === title);
         return (
@@ -166,7 +180,6 @@ export function Offers({ meeting, offers }: Props & { readonly offers: readonly 
           )
         );
       })}
-      {withheld > 0 && <small>Not offered: {formatCount(withheld, "note")} that may be private.</small>}
     </aside>
   );
 }

@@ -30,7 +30,7 @@ import { guideAuthor } from "../../reading/model/point-header";
 import { questionKey } from "../../reading/model/question-key";
 import { seasonPath, sessionPath } from "../../wire/site-links";
 import { useStore } from "../platform/store";
-import { copyText } from "../ui/status";
+import { announce, copyText } from "../ui/status";
 import { allQuestions } from "./draft-questions";
 import type { Hands } from "./hands-minutes";
 import type { ScreenProps } from "./meeting-model";
@@ -159,10 +159,15 @@ export function useMeeting(props: ScreenProps) {
     actions.turnTo(id);
   };
   /** Accepts the order that the presenter has seen, and takes the screen to be shared from now on. */
-  const beginHere = (): void => {
+  const acceptOrder = (): void => {
     if (stops.some(({ id, isPersonal }) => isPersonal && !isAccepted(talk, id)))
       actions.changeTalk((before) => withOrder(before, stops));
     actions.begin();
+  };
+  const beginHere = (): void => {
+    // A message about the preparation is not for the room.
+    announce("");
+    acceptOrder();
   };
   const beginAtStart = (): void => {
     if (isPreparing) beginHere();
@@ -171,7 +176,7 @@ export function useMeeting(props: ScreenProps) {
   };
   // Minutes at a stop show that the preview has become the meeting.
   useLayoutEffect(
-    () => void (isPreparing && proceedings.isMinuted && !isOverview && beginHere()),
+    () => void (isPreparing && proceedings.isMinuted && !isOverview && acceptOrder()),
     [proceedings, isOverview],
   );
   const openFromFloor = (id: string): void => {

@@ -57,7 +57,7 @@ const briefed = { ...remarks, brief: { paragraphs, isDraft: true } } as unknown 
 const agenda = { title: "T", questions: [], minuted: [], members: [], charts: [], labs: [] };
 const included = (...ids: readonly string[]): Talk => Object.fromEntries(ids.map((id) => [id, { isIncluded: true }]));
 
-async function lead(talk: Talk, isPreparing = true, { commentary = remarks, own = notes, reading = "p" } = {}) {
+async function lead(talk: Talk, isPreparing = true, { commentary = remarks, own = notes, reading = "p", lengthMinutes = 20 } = {}) {
   const Observer = class {
     observe = vi.fn();
     disconnect = vi.fn();
@@ -91,7 +91,7 @@ async function lead(talk: Talk, isPreparing = true, { commentary = remarks, own 
     askedAt: {},
     shared: [],
     playedRuns: [],
-    lengthMinutes: 20,
+    lengthMinutes,
     hasNotesLoaded: true,
     guides: { readings: [], scenes: [], casts: {} },
     papers: { open: vi.fn(), loads: createStore(new Map([[reading, {}]]), (loads) => loads) },
@@ -149,6 +149,22 @@ it("offers the other notes, answers and remarks on request before the meeting, b
   expect(offered).toContain("2 notes that may be private");
   await press("ZqOther");
   expect(new Set((await present()).match(/Zq\w+/g))).toEqual(new Set(["ZqOther"]));
+});
+
+it("says above the offers that a note with a private label is withheld", async () => {
+  const { press } = await lead({}, true, { own: [noteOf("n-label", "PRIVATE: ZqLabelled"), noteOf("n", "Plain")] });
+  const offered = await press("Add from my notes");
+  expect(offered).toMatch(/Not offered: 1 note that may be private[^]*<fieldset/);
+  expect(offered).not.toContain("ZqLabelled");
+});
+
+it("names the stops that trimming has dropped, until the meeting begins", async () => {
+  const { press } = await lead({}, true, { lengthMinutes: 1 });
+  const status = () => document.querySelector(".status")?.textContent;
+  await press("Trim to 1 min");
+  expect(status()).toMatch(/^Dropped “What problem.*…”, “Two\?”, “Three\?” and 1 more\. Undo$/);
+  await press("PgDn");
+  expect(status()).toBe("");
 });
 
 it("leaves out an added note that has become private or has gone, and says so only in the preparation", async () => {

@@ -14,6 +14,9 @@ export interface Caption {
 const captionLabelPattern =
   /^\p{L}+\.?\s?(?:\d{1,3}|\b[A-H](?=\.\d)|[IVX]{1,6}\b)(?:\.\d{1,2}|-\d{1,2}\b)?\s*(.?)(.?)/u;
 
+/** A row of a table may be headed "Table". */
+const rowOfNumbers = /^\p{L}+(?:\s+\d+(?:[.,]\d+)*%?){3,}\s*$/u;
+
 /** OCR takes a bold "i" for an "l". */
 const misreadFigure = /^Flg/;
 
@@ -28,7 +31,7 @@ export function findCaptions(lines: readonly PaperLine[]): readonly Caption[] {
   lines.forEach((line, index) => {
     const [label = "", next, afterNext = ""] = captionLabelPattern.exec(line.text) ?? [];
     const location = next === undefined ? undefined : parsePaperLocation(line.text.replace(misreadFigure, "Fig"));
-    if (next === undefined || location?.kind !== "caption") return;
+    if (next === undefined || location?.kind !== "caption" || rowOfNumbers.test(line.text)) return;
     const previous = lines[index - 1];
     const continuesSentence =
       isNextLine(previous, line) && previous?.font === line.font && /[\p{Ll},(]$/u.test(previous.text);

@@ -172,6 +172,12 @@ it("crops a figure without its neighbour in the other column", () => {
   expect(left?.box.right).toBeLessThanOrEqual(right?.box.left ?? NaN);
 });
 
+it("does not take a row of a table for a caption", () => {
+  const table = [piece("Table 1: Usage by kind.", 54, 660, 9), piece("Table 46.88 29.68 49.61 33.07", 54, 630, 9)];
+  const floats = findFloats(buildPaperText([[...table, ...prose(590)], [...prose(740), ...prose(740, 320)]]).lines);
+  expect(floats.map(({ name }) => name)).toEqual(["Table 1"]);
+});
+
 it("takes a link to a caption for one to its figure, but not a link to the column beside it or the text below", () => {
   const page = [...prose(740), ...prose(640), piece("Figure 4: On the right.", 320, 560, 9), ...prose(530, 320)];
   const floats = findFloats(buildPaperText([page, [...prose(740), ...prose(740, 320)]]).lines);

@@ -2,6 +2,7 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useMemo, useState } from "preact/hooks";
 import type { Lab } from "../../lab-kit/lab";
+import type { SavedRun } from "../../lab-kit/runs/run";
 import { type CueRun, playCue } from "../../lab-kit/story/cue-run";
 import { type Clip, clipOf, setUpOf } from "../../lab-kit/story/clip";
 import {
@@ -108,8 +109,9 @@ export function PlayedStage({ clip }: { readonly clip: Clip }): JSX.Element {
 
 function CuedRun({ lab, run: { target, ...options }, ...props }: RunProps & { readonly lab: Lab }): JSX.Element {
   const { run, ...place } = target;
-  const played = useMemo(() => playCue(lab, { ...run, ...place }, options), [lab]);
-  return <Run {...props} played={played} hidden={options.hide} turnFrom={run?.turn?.from} />;
+  const saved: SavedRun = { ...run, ...place };
+  const played = useMemo(() => playCue(lab, saved, options), [lab]);
+  return <Run {...props} played={played} hidden={options.hide} turnFrom={saved.turn?.from} />;
 }
 
 interface PlayedProps extends Omit<RunProps, "run"> {

@@ -174,7 +174,12 @@ it("crops a figure without its neighbour in the other column", () => {
 
 it("does not take a row of a table for a caption", () => {
   const table = [piece("Table 1: Usage by kind.", 54, 660, 9), piece("Table 46.88 29.68 49.61 33.07", 54, 630, 9)];
-  const floats = findFloats(buildPaperText([[...table, ...prose(590)], [...prose(740), ...prose(740, 320)]]).lines);
+  const floats = findFloats(
+    buildPaperText([
+      [...table, ...prose(590)],
+      [...prose(740), ...prose(740, 320)],
+    ]).lines,
+  );
   expect(floats.map(({ name }) => name)).toEqual(["Table 1"]);
 });
 

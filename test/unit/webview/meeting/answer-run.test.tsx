@@ -29,7 +29,14 @@ it("stops where it does below the answer, and so at the crash and at each cited 
     disconnect = vi.fn();
   };
   const stage = await openUser("", { ResizeObserver, matchMedia: () => ({ matches: true }) }).show(
-    <RunStage run={stop!.run!} answerSteps={stop!.answerSteps} casts={{}} note="" isRevealed={false} setStepper={vi.fn()} />,
+    <RunStage
+      run={stop!.run!}
+      answerSteps={stop!.answerSteps}
+      casts={{}}
+      note=""
+      isRevealed={false}
+      setStepper={vi.fn()}
+    />,
   );
   const { clip } = answerClip(paxos, run, [{ first: 10, last: 10 }]);
   const crash = clip.run.events.findIndex(({ action }) => action.type === "crash") + 1;

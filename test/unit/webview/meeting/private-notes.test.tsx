@@ -57,7 +57,11 @@ const briefed = { ...remarks, brief: { paragraphs, isDraft: true } } as unknown 
 const agenda = { title: "T", questions: [], minuted: [], members: [], charts: [], labs: [] };
 const included = (...ids: readonly string[]): Talk => Object.fromEntries(ids.map((id) => [id, { isIncluded: true }]));
 
-async function lead(talk: Talk, isPreparing = true, { commentary = remarks, own = notes, reading = "p", lengthMinutes = 20 } = {}) {
+async function lead(
+  talk: Talk,
+  isPreparing = true,
+  { commentary = remarks, own = notes, reading = "p", lengthMinutes = 20 } = {},
+) {
   const Observer = class {
     observe = vi.fn();
     disconnect = vi.fn();

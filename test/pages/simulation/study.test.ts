@@ -28,10 +28,12 @@ async function openStudy(options: Options): Promise<BareLab> {
 
 /** Shows a study in an open panel, by default at its first finding. */
 async function showIn({ page, call }: BareLab, target: LabTarget): Promise<void> {
-  const { findings } = studies.find(({ id }) => id === target.lab)!;
+  const { findings, title } = studies.find(({ id }) => id === target.lab)!;
   const finding = findings.find(({ id }) => id === target.scenario) ?? findings[0]!;
   await call("show", { ...target, scenario: finding.id });
-  await page.getByRole("group", { name: `: ${finding.title}` }).waitFor();
+  // Other settings may withdraw the finding's title.
+  const name = target.parameters ? title : `: ${finding.title}`;
+  await page.getByRole("group", { name }).and(page.locator(".study")).waitFor();
   await untilDrawn(page);
 }
 

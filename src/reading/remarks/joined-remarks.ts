@@ -38,8 +38,8 @@ export const reportOn = (
 const isHarmless = (departure: string): boolean => departure.endsWith("Safety does not depend on it.");
 
 /**
- * Labels a remark that shows a drafted simulation. A run may have several departures, which would crowd out its picture,
- * so the label counts the harmless ones and unfolds to them. The others stay in view, set apart from the answer.
+ * Labels a remark that shows a drafted simulation. Several departures would crowd out a run's picture, so the label
+ * counts the harmless ones and unfolds to them. The others stay in view, set apart from the answer.
  */
 export function withReport(remark: Remark, simulation: SimulationReport): Remark {
   const departures = remark.paragraphs.slice(1).filter(isDeparture);

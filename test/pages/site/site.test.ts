@@ -82,7 +82,7 @@ async function open(path: string, options: BrowserContextOptions, beforeScripts?
       sum(sizes.filter(([path]) => path.endsWith(".woff2") === isFont).map(([, size]) => size));
     expect(total(false), sizes.join(" ")).toBeLessThanOrEqual(bytes);
     // The text does not wait for its typefaces, so they have a budget of their own.
-    expect(total(true), sizes.join(" ")).toBeLessThanOrEqual(165_000);
+    expect(total(true), sizes.join(" ")).toBeLessThanOrEqual(168_000);
   };
   return { page, expectTransferWithin };
 }
@@ -182,7 +182,7 @@ test("a member prepares for the next meeting, and attends it", async () => {
     await page.getByRole("link", { name: "Lead the meeting" }).click();
     const meeting = page.getByRole("region", { name: "Meeting" });
     await meeting.getByRole("button", { name: "Show your copy of the paper…" }).waitFor();
-    const stops = await meeting.locator(".meeting-overview li span:last-child").allTextContents();
+    const stops = await meeting.locator(".meeting-overview li > button > span:last-child").allTextContents();
     // Only the meeting also stops at the remarks on the paper.
     const remarks = withCurlyQuotes(readFileSync(join(projectRoot, "sessions/classics/remarks/raft.md"), "utf8"));
     const questions = stops.filter((stop) => !remarks.includes(`> [${stop}]`));

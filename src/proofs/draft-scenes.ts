@@ -4,11 +4,13 @@ import { joinList } from "../base/text";
 import type { Lab } from "../lab-kit/lab";
 import { clipOfScene, handlesOfScene, pairOfSwitch, runOfScene } from "../lab-kit/scenes/guide-runs";
 import { findPictureFaults } from "../lab-kit/scenes/picture-faults";
-import { type Clip, restOf } from "../lab-kit/story/clip";
+import { captionAt, type Clip, restOf } from "../lab-kit/story/clip";
+import { diagramSourceOf } from "../lab-kit/story/diagram-of-run";
 import { describeEnding } from "../lab-kit/story/ending";
 import { firstMatchingSteps } from "../lab-kit/story/step-search";
-import type { DraftFinding, NarratedScene } from "../reading/model/draft-report";
+import type { DraftFinding, NarratedScene, ShownFrame } from "../reading/model/draft-report";
 import { labOf, type Scene, type Switch } from "../reading/model/scene";
+import { allMarks } from "../views/diagram/board/tree";
 import { tell, tellInLine } from "./played-draft";
 import { checkLabels, sameOutcomeFaults } from "./label-faults";
 import { clipPicture } from "./panels";
@@ -22,7 +24,7 @@ interface CheckedScene {
 
 const unplayed = (...messages: readonly string[]): CheckedScene => ({
   findings: messages.map((message) => ({ message })),
-  narration: { steps: [], labels: [], switches: [] },
+  narration: { steps: [], switches: [] },
 });
 
 const blocking = ({ message }: DraftFinding): DraftFinding => ({ message });
@@ -70,10 +72,18 @@ function playScene(lab: Lab, scene: Scene): CheckedScene {
     ],
     narration: {
       steps: withMoments(clip),
-      labels: labelsIn(clipPicture(clip, restOf(clip))),
-      switches: switches.map(({ rule, steps }) => ({ rule, steps })),
+      frame: frameAt(clip, restOf(clip), captionAt(clip, restOf(clip))),
+      switches: switches.map(({ findings: _, ...narration }) => narration),
     },
   };
+}
+
+function frameAt(clip: Clip, step: number, caption: string): ShownFrame {
+  const { picture } = diagramSourceOf({ ...clip, cursor: step });
+  const waiting = (picture ? allMarks(picture.root) : []).flatMap((mark) =>
+    mark.kind === "phone" && "sign" in mark.screen && mark.screen.sign === "waiting" ? (mark.name ?? mark.id) : [],
+  );
+  return { step, labels: labelsIn(clipPicture(clip, step)), waiting, caption };
 }
 
 /** Narrates a clip from the start of its run, and names each moment after its step. */
@@ -106,6 +116,7 @@ function checkSwitch(
   return {
     rule,
     steps,
+    frame: frameAt(broken, broken.to, pair.harm.cause),
     findings: [
       ...sameOutcomeFaults(rule, clipPicture(kept), clipPicture(broken)).map(blocking),
       ...(crash !== undefined && !hasCrash ? [{ message: untrue }] : []),

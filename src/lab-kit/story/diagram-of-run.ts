@@ -5,6 +5,8 @@ import type { RunSetup } from "../../kernel/model";
 import type { NodeId } from "../../kernel/protocol";
 import type { Recording } from "../../kernel/recording";
 import type { Size } from "../../views/draw/geometry";
+import type { Board } from "../../views/diagram/board/contract";
+import { mapMarks } from "../../views/diagram/board/tree";
 import { layOutDiagram } from "../../views/diagram/lay-out-diagram";
 import type { Diagram, DiagramSource } from "../../views/diagram/diagram";
 import type { Lab } from "../lab";
@@ -32,6 +34,16 @@ export interface SceneOptions extends Partial<Pick<DiagramSource, "presenter" | 
   readonly live?: boolean;
 }
 
+/** A red × over “Paid” would read as a refusal, so a success that is wrong keeps its ✓, and its phone turns red. */
+const withSuccessesKept = (board: Board): Board => ({
+  ...board,
+  root: mapMarks(board.root, (mark) =>
+    mark.kind === "phone" && "text" in mark.screen && mark.screen.wrong && mark.screen.sign === "success"
+      ? { ...mark, wrong: true, screen: { ...mark.screen, wrong: false } }
+      : mark,
+  ),
+});
+
 /** Returns what to draw after `cursor` steps. Throws if the run is shorter than that. */
 export function diagramSourceOf(position: RunPosition, options: SceneOptions = {}): DiagramSource {
   const { lab, setup, run, cursor, switched, decidedAt, to } = position;
@@ -47,6 +59,7 @@ export function diagramSourceOf(position: RunPosition, options: SceneOptions = {
   const violation = violationCallout(position);
   const resting = decidedAt !== undefined && cursor === to ? { decidedAt } : undefined;
   const context = { run, cursor, event, now, clocks, focus, live, switched, resting, violation };
+  const picture = lab.picture?.(world, context, setup);
   return {
     ...question,
     nodes: run.model.nodes,
@@ -54,7 +67,7 @@ export function diagramSourceOf(position: RunPosition, options: SceneOptions = {
     schedule,
     presenter,
     live,
-    picture: lab.picture?.(world, context, setup),
+    picture: picture && isUserLab(lab) ? withSuccessesKept(picture) : picture,
     // The built-in pictures are spaced by hand.
     favoursMessages: isUserLab(lab),
     connected: lab.links?.(setup, world),

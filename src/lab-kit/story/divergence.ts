@@ -117,6 +117,10 @@ export function valuesAt(played: ScenarioRun, cursor: number): ReadonlyMap<strin
   return new Map(shown.map((mark) => [mark.id, { ...mark, text: mark.text ?? "" }]));
 }
 
+/** Returns whether the step that leads to a state changes a cell or a label. */
+export const changesMark = (played: ScenarioRun, state: number, id: string): boolean =>
+  !deepEqual(valuesAt(played, state - 1).get(id), valuesAt(played, state).get(id));
+
 /**
  * Returns the id of the mark that best shows how two runs differ in a state. It prefers one that the last step has
  * changed, one that both pictures have, a cell to a label, and other words to another look. Among equals, it

@@ -6,10 +6,13 @@ import type { Evidence, ScenarioRun } from "./story";
 
 const idsOf = (packets: readonly Packet<unknown>[]): readonly number[] => packets.map(({ id }) => id);
 
-/** Returns the message that prompted the step leading to `state`, and then those that the step sent. */
+/**
+ * Returns the message that prompted the step leading to `state`, and then those that the step sent. It omits a prompt
+ * that is answered, because the labels of two adjacent arrows are easily confused.
+ */
 export function evidenceOfStep({ run }: ScenarioRun, state: number): Evidence {
   const { packet, sent = [] } = run.events[state - 1] ?? {};
-  return [packet ? [packet.id] : [], idsOf(sent)];
+  return [packet && sent.every(({ to }) => to !== packet.from) ? [packet.id] : [], idsOf(sent)];
 }
 
 /**

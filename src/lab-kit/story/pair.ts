@@ -22,7 +22,7 @@ import {
 } from "./ending";
 import { evidenceOfSide } from "./evidence";
 import { finishedAt, type Harm, stallIn, violationIn } from "./harm";
-import { decidingMark, decisionOf, divergenceOf, firstNoticed, isPrevented } from "./divergence";
+import { changesMark, decidingMark, decisionOf, divergenceOf, firstNoticed, isPrevented } from "./divergence";
 import { type ScenarioRun, type Staging, tellRun } from "./story";
 import { beatsBefore, type Clip, clipOf } from "./clip";
 
@@ -86,8 +86,10 @@ export function pairOf(shown: EndedRun, rule: ProtocolRule, { decisions, cause }
     // A picture leaves room for its whole run, so steps that were only tried out are removed.
     const length = Math.max(end, at, shown.run.length);
     const run = length < played.run.length ? played.run.fork(length) : played.run;
+    // A step that leaves the mark alone may have been decided by another part of the node.
+    const isUnrelated = isUserLab(played.lab) && mark !== undefined && at > 0 && !changesMark(played, at, mark);
     const clip = clipOf({ ...played, run }, Math.min(from, at || end), Math.max(end, at), {
-      decision: { at, mark, idle },
+      decision: { at, mark: isUnrelated ? undefined : mark, idle },
       harm: failure,
       ...(isUserLab(played.lab)
         ? { evidence: evidenceOfSide(played, other, idle === undefined ? at : 0, victim) }

@@ -2,7 +2,7 @@
 // from the paper and the model's own draft alone.
 import { ellipsise } from "../../base/text";
 import { markedWords } from "../guide-check/draft-sources";
-import type { DraftFacts } from "../model/draft-report";
+import type { DraftFacts, ShownFrame } from "../model/draft-report";
 import { lengthOf, type Stretch, stretchesOf, textOf } from "./paper-parts";
 import { evidenceRules, fitting, tagged, untranslatedRule, voice } from "./request";
 import type { SimulationSubject } from "./simulation-draft";
@@ -24,25 +24,25 @@ const opening = `An engineer is reading the paper below, and wants to see its pr
 const ownOrder = `If the protocol as the paper gives it fails, do not repair it silently. Add the smallest change that makes it safe as one more rule, so that switching that rule off gives exactly the paper's protocol. Give the rule notInPaper: true, and an inPaper on the paper's words for those steps, with fit: "opposite". Admit it in simplifications ("Differs from the paper: … Safety depends on it."), and give it a remark whose scenario has without: ["NAME"] and scripts the failing run. Word that remark as a question about the text, never as a verdict on the authors or their system.`;
 
 const simulationRules = `The simulation, in at most about 300 lines:
-- Choose the story first: the run that the paper is remembered for, with the failure or the race that its design exists to survive. Then model just enough for that story to happen from start to end, on three to five nodes. If the story is a failover, the node must really be able to crash. Give the clients people's names, and something concrete to lose.
+- Choose the story first: the run that the paper is remembered for, with the failure or the race that its design exists to survive. Then model just enough for that story to happen from start to end, on three to five nodes. If the story is a failover, the node must really be able to crash. Give the clients people's names, and something concrete to lose, and introduce both in summary.
 - Follow the paper: its names for nodes and messages, who sends each message, what each node knows, and above all the order of its steps. Do not merge two of its steps into one, or add a check or a wait that it lacks. ${ownOrder}
 - Handlers decide everything. No outcome is scripted, and nothing but a handler tests a rule.
 - Give it two to four rules that the paper states in so many words. With a rule off, the code must do what the paper would describe if those words were crossed out, and nothing worse. Put inPaper on the sentence that prescribes the rule, never on an example, a figure's caption or a signpost. If no sentence does, prefer another rule, or else omit inPaper.
 - The first invariant is the paper's promise to its clients, judged from their operations alone. It holds in every state with all rules on, and fails with any one off. Every rule protects it. Add a reachable goal that shows the story ending well.
 - The whole search must stay under 200,000 states, so allow each request only once, three or four in all, and at most one fault. Bound every counter and retry, send no heartbeats, and clear whatever a node no longer needs.
 - Allow only faults after which your code does what the paper says. The reader can inject exactly those.
-- List every departure from the paper in simplifications. Start each with "Left out:", "The paper is silent:" or "Differs from the paper:", and end it with "Safety depends on it." or "Safety does not depend on it." It does if the invariant could fail without your choice, or if the paper needs the omitted part to keep its promise in this story. An assumption that does the job of one of the paper's steps, such as FIFO channels in place of an acknowledgement, differs from the paper. Each is one or two plain sentences that a reader can follow without the code.
+- List every departure from the paper in simplifications. Start each with "Left out:", "The paper is silent:" or "Differs from the paper:", and end it with "Safety depends on it." or "Safety does not depend on it." It does if the invariant could fail without your choice, or if the paper needs the omitted part to keep its promise in this story. An assumption that does the job of one of the paper's steps, such as FIFO channels in place of an acknowledgement, differs from the paper. Call the paper silent only on what none of its sections states. Each is one or two plain sentences that a reader can follow without the code.
 - Write two to four scenarios, with a script and moments. The first is the normal case, and one tells the story. Leave nobody idle who is drawn, if you can help it.
-- The picture is about 500 by 400 pixels, so use two rows, at most two phones and at most three cells in a node. Draw every value that a remark mentions, in labels of at most 12 characters that a stranger can read without a legend: "3 of 5 acks" rather than "3 stored". Count from 1, and avoid values that look like times or like errors.`;
+- The picture is about 500 by 400 pixels, so use two rows, at most two phones and at most three cells in a node. Draw the state that the paper's idea is about, such as the order of a log, and not just its effects. Draw every value that a remark mentions, in labels of at most 12 characters that a stranger can read without a legend: "3 of 5 acks" rather than "3 stored". Count from 1, and avoid values that look like times or like errors.`;
 
 const remarkRules = `Three to five remarks, numbered, each for a reader who may have seen no other. The first shows the normal case, and each rule has one remark with its switch.
 - The title is the reader's question, in at most 60 characters.
-- Passage: copy 6 to 10 consecutive words that start the passage and occur only once in the paper, then "…" and a few words that end it. Copy exactly, and avoid formulas and citations. A passage is at most five sentences of running text, or part of one, and overlaps no other. Spread the passages over the paper where you can. In a remark with a rule, put ~~ around the words that its inPaper marks, or around their first few.
-- With it and Without it say what a person ends up with, in at most 45 characters each. Cause is one sentence on the run without the rule.
+- Passage: copy 6 to 10 consecutive words that start the passage and occur only once in the paper, then "…" and a few words that end it. Copy exactly, and avoid formulas and citations. A passage is at most five sentences of running text, or part of one, and overlaps no other. Spread the passages over the paper, but keep to those about the protocol that runs, rather than a baseline or a variant. In a remark with a rule, put ~~ around the words that its inPaper marks, or around their first few.
+- With it and Without it say what a person ends up with, in at most 45 characters each. Cause is one sentence on the run without the rule. It stands under that run's last picture, which must bear it out.
 - Departures gives the positions, from 1, of the simplifications on which this remark's claim or its run's outcome rests. We show them with the remark.
-- One paragraph of at most 65 words answers the title. Say nothing that you have not found in the paper or in your run, and never present a choice of yours as the paper's. Use plain text without quotation marks.
+- One paragraph of at most 65 words answers the title, and says who the people in the picture are and what they want. Say nothing that you have not found in the paper or in your run, and never present a choice of yours as the paper's. Use plain text without quotation marks.
 - Two to five numbered steps follow, in the run's order. Each links a few words to a moment of the scenario, and says only what has happened by then. The scene runs from the first step's moment to the last's, so keep those at most about 12 steps apart.
-- Keep is only for a remark without a rule. It names the one to three moments whose messages stay in its last picture.`;
+- Keep is only for a remark without a rule, which ends with nobody waiting. It names the one to three moments whose messages stay in its last picture.`;
 
 const noProtocol = (subject: string): string =>
   `If ${subject} has no protocol whose correctness depends on the order of events at several nodes (for example, it is a benchmark, a survey, a measurement study or a single-machine data structure), reply with one line that starts "No protocol:" and says why.`;
@@ -156,14 +156,24 @@ export function repairRequest(
 
 const reviewOpening = `Another model wrote the simulation and the remarks below from this paper, for an engineer who will read them beside it. A checker has confirmed that the simulation is safe with every rule on and fails with any one off, but not that it is the paper's protocol. Drafts like this one have been safe only because they had silently changed the paper's order of steps. ${voice} ${material}`;
 
-const reviewRules = `First write down the paper's steps for this mechanism, in its order, and find each one in the handlers. Then report only what would teach a reader something false about the paper:
+const reviewRules = `First write down the paper's steps for this mechanism, in its order, and find each one in the handlers. Then report only what would teach a reader something false about the paper, or make them doubt what is true:
 1. A step that happens in another order than in the paper, two steps merged into one, or a check, a wait or a piece of knowledge that the paper's nodes lack, unless simplifications admits it and is right about whether safety depends on it. Restore the paper's order where you can. ${ownOrder}
 2. A rule whose struck words are not where the paper prescribes it, or whose code, when it is off, is not what the paper would describe without those words. An invariant that is not the paper's promise, or an answer to a client that is wrong only because the code says so.
 3. A sentence of a remark, a switch, the scope, the narration or a label that contradicts the paper or its run, presents a choice of the simulation's as the paper's, or would be misread. Evidence in double braces that does not state the clause before it. A remark that omits a departure on which it rests from its line Departures, which counts the simplifications from 1.
+4. A picture that does not bear out its caption. Most readers see only the pictures listed under runs, so read each as a stranger would. If a Cause tells of a state that has since been overwritten, keep the evidence in the picture (what a node saw, or the order in which it acted), or reword it to start from what is still shown. Also a picture that omits the state that the paper's idea is about, a remark without a rule that ends with somebody waiting, and people whom a remark's paragraph does not introduce.
+5. A remark whose passage is about another protocol than the one that runs, such as the paper's baseline. Move it. If its rule is stated only there, its paragraph must start by saying which protocol runs, and that it inherits the rule.
+6. "The paper is silent" on something that the paper states, even in part. Search the whole paper for each, and keep only the part that it leaves open.
 
 After your notes, write one line for each fault, which starts "Problem:" and quotes the paper's words, or else the single line "No problems." Then mend every problem, and change nothing else: your mends must pass the same checker. ${partialForm}`;
 
 const numbered = (steps: readonly string[]): string => steps.map((step, at) => `${at + 1}. ${step}`).join("\n");
+
+function frameText(name: string, frame: ShownFrame | undefined): string {
+  if (!frame) return "";
+  const { step, labels, waiting, caption } = frame;
+  const spinners = waiting.length > 0 ? `\nStill waiting, with a spinner: ${waiting.join(", ")}` : "";
+  return `\n${name}, after step ${step}, shows only: ${labels.join(" | ")}${spinners}\nIts caption: ${caption || "none"}`;
+}
 
 /** `numbers` has the number of each scene's remark. */
 function runsText(facts: DraftFacts, numbers: readonly number[], { passages }: SimulationSubject): string {
@@ -172,9 +182,9 @@ function runsText(facts: DraftFacts, numbers: readonly number[], { passages }: S
     const struck = markedWords(rule, passages);
     return `The rule ${rule.id} strikes: ${struck || "nothing"}\nThe shortest failure without it:\n${numbered(rule.counterexample)}`;
   });
-  const ofRemarks = scenes.flatMap(({ steps, labels, switches }, at) => [
-    `Remark ${numbers[at]}'s run, with its moments in brackets:\n${numbered(steps)}\nIts picture's labels: ${labels.join(" | ")}`,
-    ...switches.map(({ rule, steps: without }) => `The same without ${rule}:\n${numbered(without)}`),
+  const ofRemarks = scenes.flatMap(({ steps, frame, switches }, at) => [
+    `Remark ${numbers[at]}'s run, with its moments in brackets:\n${numbered(steps)}${frameText("The picture on which it rests", frame)}`,
+    ...switches.map((off) => `The same without ${off.rule}:\n${numbered(off.steps)}${frameText("Its last picture", off.frame)}`),
   ]);
   return [`The search visited ${states} states.`, ...ofRules, ...ofRemarks].join("\n\n");
 }

@@ -44,13 +44,27 @@ export interface CheckedRule {
   readonly counterexample: readonly string[];
 }
 
+/** A picture that the reader is left looking at. */
+export interface ShownFrame {
+  /** The number of steps that lead to it. */
+  readonly step: number;
+  readonly labels: readonly string[];
+  /** The people whose phones show a spinner. */
+  readonly waiting: readonly string[];
+  readonly caption: string;
+}
+
 /** A remark's run, one sentence for each step. */
 export interface NarratedScene {
   readonly steps: readonly string[];
-  /** The labels of the picture on which it rests. */
-  readonly labels: readonly string[];
-  /** The same run with each of its switches off. */
-  readonly switches: readonly { readonly rule: string; readonly steps: readonly string[] }[];
+  /** The picture on which it rests. Absent if the run cannot be shown. */
+  readonly frame?: ShownFrame;
+  /** The same run with each of its switches off, and its last picture. */
+  readonly switches: readonly {
+    readonly rule: string;
+    readonly steps: readonly string[];
+    readonly frame?: ShownFrame;
+  }[];
 }
 
 export interface DraftFacts {

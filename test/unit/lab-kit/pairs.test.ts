@@ -1,11 +1,16 @@
 // A run replayed with a rule and without it, on a small protocol whose every step is known.
 import { describe, expect, it } from "vitest";
 import { playCue } from "../../../src/lab-kit/story/cue-run";
+import { evidenceOfStep } from "../../../src/lab-kit/story/evidence";
 import { narrationAt } from "../../../src/lab-kit/story/phrases";
 import { pairOfSwitch } from "../../../src/lab-kit/scenes/guide-runs";
 import { pairOf, type Side } from "../../../src/lab-kit/story/pair";
 import { stagedKeyframe } from "../../../src/lab-kit/story/staged-keyframe";
 import { beatsOf } from "../../../src/lab-kit/story/clip";
+import { diagramSourceOf } from "../../../src/lab-kit/story/diagram-of-run";
+import { allMarks } from "../../../src/views/diagram/board/tree";
+import { diagramShapes } from "../../../src/views/diagram/diagram";
+import { tandemSource } from "../../drafted-simulation";
 import { labFrom } from "../../own-lab";
 
 /** A sends B a payment, and repeats it until B has acknowledged it. B counts each payment once. */
@@ -71,6 +76,24 @@ const pairIn = (scenario: string, id: string) =>
 
 const countAt = ({ run, to }: Side): unknown => (run.worlds[to]!.nodes["B"]!.state as { count: number }).count;
 
+it("the evidence of a step has its prompt, unless the reply would be drawn beside it", () => {
+  const played = playCue(lab, { lab: lab.id, scenario: "calm" }, {});
+  const countsAt = (state: number) => evidenceOfStep(played, state).map(({ length }) => length);
+  expect({ answered: countsAt(2), unanswered: countsAt(3) }).toEqual({ answered: [0, 1], unanswered: [1, 0] });
+});
+
+it("a success that is wrong keeps its tick, on a red phone", () => {
+  const tandem = labFrom({ "tandem.lab.ts": tandemSource });
+  const { broken } = pairOf(playCue(tandem, { lab: tandem.id, scenario: "crash" }, {}), tandem.rules[0]!)!;
+  const view = { presenter: tandem.presenter, size: { width: 450, height: 380 } };
+  const keys = diagramShapes(stagedKeyframe(broken, beatsOf(broken).at(-1), view)).map(({ key }) => key);
+  expect(keys.join()).toContain("Bob notice success");
+  expect(keys.join()).not.toContain("notice harm");
+  expect(allMarks(diagramSourceOf({ ...broken, cursor: broken.to }).picture!.root)).toContainEqual(
+    expect.objectContaining({ id: "Bob", wrong: true }),
+  );
+});
+
 describe("a pair", () => {
   it.each([
     ["a scripted run", "slow", "dedupe", 4],
@@ -92,20 +115,20 @@ describe("a pair", () => {
     expect(harm).toMatchObject({ property: undefined, headline: "This never happens: “B is paid”" });
   });
 
-  it("names the decision, and rings the same cell on both sides from then on", () => {
+  it("names the decision, and rings the cell that it changes, or else the whole node", () => {
     const { kept, broken } = pairIn("slow", "dedupe")!;
     expect([kept, broken].map((side) => narrationAt(side, side.decidedAt))).toEqual([
       "B ignores the repeat.",
       "B counts the repeat.",
     ]);
     const view = { presenter: lab.presenter, size: { width: 450, height: 380 } };
-    for (const side of [kept, broken]) {
-      expect(side.staging.decision?.mark).toBe("B count");
-      for (const beat of beatsOf(side))
-        expect(stagedKeyframe(side, beat, view).marks.some(({ key }) => key === "decision")).toBe(
-          beat.to >= side.decidedAt,
-        );
-    }
+    const ringed = (side: Side) =>
+      beatsOf(side).flatMap((beat) =>
+        stagedKeyframe(side, beat, view).marks.some(({ key }) => key === "decision") ? beat.to : [],
+      );
+    expect([kept, broken].map(({ staging }) => staging.decision?.mark)).toEqual([undefined, "B count"]);
+    expect(ringed(kept)).toEqual([kept.decidedAt]);
+    expect(ringed(broken)).toEqual(beatsOf(broken).flatMap(({ to }) => (to >= broken.decidedAt ? to : [])));
   });
 
   it("marks the step that sets a timer as the decision, and not whichever step the timer displaces", () => {

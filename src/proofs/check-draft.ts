@@ -61,6 +61,6 @@ function* checkLoaded(lab: UserLab, scenes: readonly Scene[]): Generator<DraftPr
   if (warning !== undefined) findings.push({ message: warning, isCosmetic: true });
   return {
     findings: uniqueBy(findings, ({ message, scene, isCosmetic }) => (isCosmetic ? message : `${scene} ${message}`)),
-    facts: { ...facts, title: lab.title, simplifications: lab.simplifications, scenes: narrated },
+    facts: { ...facts, title: lab.title, summary: lab.summary, simplifications: lab.simplifications, scenes: narrated },
   };
 }

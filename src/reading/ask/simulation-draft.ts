@@ -63,6 +63,8 @@ export interface DraftedSimulation {
   /** The text of its `*.lab.ts`. */
   readonly source: string;
   readonly title: string;
+  /** Introduces the people in its picture. May be empty. */
+  readonly summary: string;
   /** What it covers, as a short noun phrase: "one write and two reads on a chain of three nodes". */
   readonly scope: string;
   /** What it leaves out, as a short list: "crashes and membership changes". */

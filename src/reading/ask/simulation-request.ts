@@ -184,7 +184,9 @@ function runsText(facts: DraftFacts, numbers: readonly number[], { passages }: S
   });
   const ofRemarks = scenes.flatMap(({ steps, frame, switches }, at) => [
     `Remark ${numbers[at]}'s run, with its moments in brackets:\n${numbered(steps)}${frameText("The picture on which it rests", frame)}`,
-    ...switches.map((off) => `The same without ${off.rule}:\n${numbered(off.steps)}${frameText("Its last picture", off.frame)}`),
+    ...switches.map(
+      (off) => `The same without ${off.rule}:\n${numbered(off.steps)}${frameText("Its last picture", off.frame)}`,
+    ),
   ]);
   return [`The search visited ${states} states.`, ...ofRules, ...ofRemarks].join("\n\n");
 }

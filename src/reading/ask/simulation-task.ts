@@ -1,12 +1,14 @@
 // The task of simulating a paper that has a commentary. It takes the recipe's steps one request at a time, and saves
 // nothing until a draft has passed its checks, so no failure on the way can touch the commentary.
 import { upperFirst, withFullStop } from "../../base/text";
+import { inertLine } from "../model/inert-text";
 import type { PlacedRun, SimulationAddition } from "../remarks/commentary-simulation";
 import { takesRun } from "../remarks/joined-remarks";
 import type { LocatedRemark } from "../remarks/locate-remarks";
 import { retryable } from "./failures";
-import type { SimulatedRemark, SimulationOutcome } from "./simulation-draft";
+import type { DraftedSimulation, SimulationOutcome } from "./simulation-draft";
 import type { Drafting, DraftingStep } from "./simulation-recipe";
+import { remarkMarkdown } from "./simulation-remarks";
 import { type Arrival, arrivalOf, reportMarkdown } from "./simulation-report";
 import type { Exchange, Limits, Prepared } from "./task";
 
@@ -47,16 +49,24 @@ const chatHeadings: Readonly<Record<Request["stage"], string>> = {
   review: "The draft passed. Now ask a new chat to compare it with the paper",
 };
 
-/** Gives each run to the remark whose passage it overlaps most. A remark takes one run, and the others stand alone. */
-function placeRuns(runs: readonly SimulatedRemark[], remarks: readonly LocatedRemark[]): readonly PlacedRun[] {
+/**
+ * Gives each run to the remark whose passage it overlaps most. A remark takes one run, and the others stand alone. A
+ * remark's answer knows nothing of the people in the picture, so the run that joins it introduces them.
+ */
+function placeRuns(
+  { remarks: runs, summary }: DraftedSimulation,
+  remarks: readonly LocatedRemark[],
+): readonly PlacedRun[] {
   const free = new Set(remarks.filter(({ remark }) => takesRun(remark)));
-  return runs.map(({ heading, markdown, span }) => {
+  const story = summary === "" ? [] : [`**The story:** ${inertLine(summary)}`];
+  return runs.map(({ heading, markdown, blocks, span }) => {
     const overlap = ({ span: { start, end } }: LocatedRemark): number =>
       Math.min(end, span.end) - Math.max(start, span.start);
     const [own] = [...free].filter((each) => overlap(each) > 0).toSorted((one, other) => overlap(other) - overlap(one));
     if (own) free.delete(own);
     const previous = own ?? remarks.findLast((each) => each.span.start <= span.start);
-    return { heading, markdown, follows: previous?.remark.id, joins: own !== undefined };
+    const text = own ? remarkMarkdown({ ...blocks, caveats: [...story, ...blocks.caveats] }) : markdown;
+    return { heading, markdown: text, follows: previous?.remark.id, joins: own !== undefined };
   });
 }
 
@@ -74,7 +84,7 @@ function concluded(outcome: SimulationOutcome, { remarks, isPassage }: Paper, mo
     case "simulated": {
       const { simulation } = outcome;
       const about = reportMarkdown(simulation, model);
-      const addition = { code: simulation.source, about, remarks: placeRuns(simulation.remarks, remarks) };
+      const addition = { code: simulation.source, about, remarks: placeRuns(simulation, remarks) };
       return { kind: "done", changes: [{ kind: "simulated", addition, arrival: arrivalOf(simulation) }] };
     }
   }

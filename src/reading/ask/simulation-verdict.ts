@@ -24,6 +24,7 @@ export interface Verdict {
 }
 
 const fieldLengthMax = 160;
+const summaryLengthMax = 240;
 const departureLengthMax = 500;
 const findingLengthMax = 4000;
 /** More would bury the first, from which the others often follow. */
@@ -162,6 +163,7 @@ function finished(parts: DraftParts, remarks: readonly DraftRemark[], facts: Dra
   return {
     source: parts.source,
     title: plainLine(facts.title, fieldLengthMax),
+    summary: plainLine(facts.summary, summaryLengthMax),
     scope: phraseOf(parts.scope),
     omissions: phraseOf(parts.omissions),
     departures,

@@ -69,6 +69,7 @@ export interface NarratedScene {
 
 export interface DraftFacts {
   readonly title: string;
+  readonly summary: string;
   readonly simplifications: readonly string[];
   /** The title of the first invariant. */
   readonly promise: string;

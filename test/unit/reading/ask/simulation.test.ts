@@ -160,8 +160,12 @@ describe("a sound draft", () => {
 
   it("shows the review each picture that the reader is left with, and its caption", () => {
     const { message } = converse(tandemReply);
-    expect(message).toMatch(/it rests, after step \d+, shows only: .*Booking….*\nStill waiting, with a spinner: Ann\nIts caption: S/);
-    expect(message).toMatch(/last picture, after step \d+, shows only: .*It's yours.*It's yours.*\nIts caption: S1 confirmed Ann's/);
+    expect(message).toMatch(
+      /it rests, after step \d+, shows only: .*Booking….*\nStill waiting, with a spinner: Ann\nIts caption: S/,
+    );
+    expect(message).toMatch(
+      /last picture, after step \d+, shows only: .*It's yours.*It's yours.*\nIts caption: S1 confirmed Ann's/,
+    );
   });
 
   it("is not failed by a label that does not fit, which the review is told of", () => {

@@ -51,14 +51,14 @@ const chatHeadings: Readonly<Record<Request["stage"], string>> = {
 
 /**
  * Gives each run to the remark whose passage it overlaps most. A remark takes one run, and the others stand alone. A
- * remark's answer knows nothing of the people in the picture, so the run that joins it introduces them.
+ * remark's answer knows nothing of the run, so one that joins it names its protocol and introduces its people.
  */
 function placeRuns(
-  { remarks: runs, summary }: DraftedSimulation,
+  { remarks: runs, title, summary }: DraftedSimulation,
   remarks: readonly LocatedRemark[],
 ): readonly PlacedRun[] {
   const free = new Set(remarks.filter(({ remark }) => takesRun(remark)));
-  const story = summary === "" ? [] : [`**The story:** ${inertLine(summary)}`];
+  const story = summary === "" ? [] : [`**${inertLine(title)}:** ${inertLine(summary)}`];
   return runs.map(({ heading, markdown, blocks, span }) => {
     const overlap = ({ span: { start, end } }: LocatedRemark): number =>
       Math.min(end, span.end) - Math.max(start, span.start);

@@ -122,7 +122,7 @@ it("a draft that passes joins the remark on its passage, and says what was check
   expect(remarks[1]!.simulation!.details).toContainEqual(
     expect.stringMatching(/at most once” holds in all [\d,]+ states.*injected.*crash.*either of the 2 rules/),
   );
-  const stories = remarks.map(({ paragraphs }) => paragraphs.join().includes("Ann and Bob both want the last seat"));
+  const stories = remarks.map(({ paragraphs }) => /Tandem.*:<\/strong> Ann and Bob both want/.test(paragraphs.join()));
   expect(stories.slice(0, 2)).toEqual([false, true]);
   expect(remarks[2]!.simulation!.details[0]).toContain("Differs from the paper");
 });

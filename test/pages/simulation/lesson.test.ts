@@ -230,7 +230,7 @@ test("the verdict on a prediction is announced once, by a live region that was a
 });
 
 test.each([
-  ["transactions", false],
+  ["locks", false],
   ["one-copy", false],
   ["spanner", true],
 ])("the lesson of %s, which version 0.13 stored as finished, is done: %s", async (lab, isDone) => {
@@ -242,7 +242,7 @@ test.each([
   await articleIn(page).locator(".turn-suggestion").first().click();
   await articleIn(page).locator(".lesson-move").first().waitFor();
   await eventually(() => done.count()).toBe(Number(isDone));
-  if (lab !== "transactions") return;
+  if (lab !== "locks") return;
   await eventually(async () => {
     await articleIn(page)
       .locator(".is-guided:not(.is-won) .turn-suggestion")

@@ -4,6 +4,7 @@ import { expect, test } from "vitest";
 import { cursor, eventually, simulationBeside } from "../../e2e/panels";
 import { takePicture } from "../../editor/picture";
 import { step } from "../../editor/step";
+import { WAIT_MS } from "../../editor/timeouts";
 import { wear } from "../../player/colours";
 import { findings } from "../findings";
 import { type EditorOptions, startEditor } from "../joined";
@@ -243,12 +244,14 @@ test.each([
   await articleIn(page).locator(".lesson-move").first().waitFor();
   await eventually(() => done.count()).toBe(Number(isDone));
   if (lab !== "locks") return;
-  await eventually(async () => {
+  const pressNext = async (): Promise<number> => {
     await articleIn(page)
       .locator(".is-guided:not(.is-won) .turn-suggestion")
       .evaluateAll(([next]) => (next as HTMLElement | undefined)?.click());
     return done.count();
-  }).toBe(1);
+  };
+  // Each of the lesson's parts plays at the reader's pace.
+  await expect.poll(pressNext, { timeout: 3 * WAIT_MS }).toBe(1);
   const stored = await page.evaluate((name) => JSON.parse(localStorage[name]) as [string][], key);
   expect(stored.map(([mark]) => mark).toSorted()).toEqual(["concluded", "finished"]);
 });

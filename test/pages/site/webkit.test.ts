@@ -96,6 +96,8 @@ describe.runIf(isWebKitAvailable())("in WebKit", () => {
       await page.click("//a[contains(., 'Lead the meeting')]");
       // The stops for the paper's remarks arrive later, and move the others.
       await page.waitFor("//button[contains(., 'A rule to break')]");
+      await page.click("//button[starts-with(normalize-space(.), 'Begin')]");
+      await page.click("//button[starts-with(@aria-label, 'Overview')]");
       await page.click("//button[@data-kind='guide'][contains(., 'A client gets no reply')]");
       await page.waitFor("//*[@class='meeting-run']//*[name()='svg'][contains(@class, 'scene')]");
       await page.type("//*[@id='meeting-line']", "Agreed");

@@ -53,7 +53,8 @@ it.each(
     ["bitcoin", `${paid}; Let Attacker spend again`, "can start a new secret branch"],
     [
       "bitcoin",
-      `${paid}; Isolate Shop; Let B find a block`,
+      // The lesson has the first block found by itself.
+      "Let Attacker pay; Isolate Shop; Let B find a block",
       "As far as the shop knows, the payment has 1 confirmation",
     ],
     ["physical-clocks", "Isolate P0; Let P0 call P1", "P0's call did not get through."],

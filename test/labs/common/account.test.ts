@@ -108,9 +108,14 @@ describe.each(testedLabs.map((lab) => [lab.id, lab] as const))("the account of %
     let start = startTurn(lab);
     // A lesson may begin with a fault.
     if (suggestedMove(start)?.kind === "crash") start = act(start, suggestedMove(start)!);
-    const end = settle(act(start, suggestedMove(start)!));
+    // A derived lesson makes some requests by itself, and one of those may bring a conflict to light.
+    const move = suggestedMove(start);
+    const end = settle(move ? act(start, move) : start);
+    const requests = end.run.steps.slice(start.cursor, end.cursor).filter(({ action }) => action.type === "input");
+    expect(requests.length + movesOf(end).length).toBeGreaterThan(0);
+    const wrongTones = !lab.play.firstMoves && requests.length > 1 ? ["bad"] : ["bad", "warning"];
     const effects = accountOf(end, lab.presenter).filter(({ kind }) => kind !== "move");
-    expect([isCutShort(end), ["bad", "warning"].includes(outlookOf(end).tone ?? "")]).toEqual([false, false]);
+    expect([isCutShort(end), wrongTones.includes(outlookOf(end).tone ?? "")]).toEqual([false, false]);
     expect(new Set(effects.map(({ kind }) => kind))).toEqual(new Set(["effect"]));
   });
 });

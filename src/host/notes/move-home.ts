@@ -234,7 +234,8 @@ async function moveCommentary({ files }: HomeServices, change: HomeChange, file:
   const target = samePlace(change, file);
   if (await exists(target)) throw new Error(vscode.l10n.t("The new folder has another commentary of this name."));
   for (const id of simulationsIn(await readText(file))) {
-    const [from, to] = [simulationBeside(file, id), simulationBeside(target, id)];
+    const from = simulationBeside(file, id);
+    const to = simulationBeside(target, id);
     if ((await exists(from)) && !(await exists(to))) await moveFile(files, from, to);
   }
   await moveFile(files, file, target);

@@ -40,7 +40,8 @@ function arrivalAt({ lab, run }: Pair["broken"], index: number): string {
 /** Returns undefined unless both sides are alike until they take the same step, whose outcomes read differently. */
 export function decisionQuestion({ kept, broken }: Pair): Question | undefined {
   const index = kept.decidedAt - 1;
-  const [own, other] = [kept, broken].map(({ run }) => run.events[index]);
+  const own = kept.run.events[index];
+  const other = broken.run.events[index];
   const isSameStep = own?.action.type === other?.action.type && own?.node === other?.node;
   if (broken.decidedAt !== kept.decidedAt || !isSameStep || !moveAt(broken, index)) return undefined;
   if (divergenceOf(kept, broken) !== kept.decidedAt) return undefined;

@@ -9,7 +9,7 @@ import type { Scenario, Step } from "../contract/contract";
 import type { AnyCue } from "./kit-cues";
 import { MissingNodeError, PublicStep, PublicTrace } from "./traces";
 
-/** A page plays a scenario in one go, so a protocol that never comes to rest must be cut off. */
+/** A page plays a scenario synchronously, so a protocol that never becomes idle needs a step limit. */
 const sandboxedStepsMax = 5000;
 
 /** Counts the faults in a scenario's schedule, keyed by the name of their setting. */

@@ -26,7 +26,7 @@ const bystandersOf = memoize((story: Story): readonly Mark[] => {
   const first = peopleAt(story, 0);
   const last = peopleAt(story, length);
   const idle = first.filter((mark) => !participants.has(mark.id) && last.some((other) => deepEqual(mark, other)));
-  // If nobody takes part, the people only label the picture.
+  // If no person is active in the run, the people are only labels.
   return idle.length < first.length ? idle : [];
 });
 

@@ -88,7 +88,7 @@ export function untilFinal(played: EndedRun, since: number): EndedRun {
   return played;
 }
 
-/** Cuts a run short at the first state, from `since` on, in which somebody holds a wrong answer. */
+/** Truncates a run at the first state, from `since` on, in which a client has a wrong answer. */
 export function untilHarmed(played: EndedRun, since: number): EndedRun {
   for (let to = since; to < played.to; to++) if (isHarmedAt(played, to)) return { ...played, to };
   return played;

@@ -1,7 +1,7 @@
 // Prints what “In code” shows, from the source and without a build: `npm run excerpts -- raft paxos/B3`.
 import { importTypeScript } from "./import-typescript.mjs";
 
-const { labs } = await importTypeScript("src/labs/index.ts");
+const { labs } = await importTypeScript("src/simulations/index.ts");
 const { excerptText, protocolSource } = await importTypeScript("scripts/build/protocol-source.ts", {
   packages: "bundle",
 });

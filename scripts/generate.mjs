@@ -13,7 +13,7 @@ await compileWasm();
 writeGuidePapers();
 writeTitleIdeas();
 writeIndex();
-const { labDescriptions } = await importTypeScript("src/labs/descriptions.ts");
+const { labDescriptions } = await importTypeScript("src/simulations/descriptions.ts");
 writeSimulationCommands(labDescriptions);
 const { schemaFiles } = await importTypeScript("scripts/build/schemas.ts");
 for (const [path, content] of Object.entries(schemaFiles)) writeFileSync(join(root, path), content);

@@ -3,7 +3,7 @@
 // The file's only or default export is called with the numbers, and returns `init`, `enabled`, `next` and up to 30
 // `properties`. Each property has an `id`, a `title`, a `kind` ("always" or "reachable") and `holds`. States are plain
 // data that `next` must not mutate, and `enabled` must bound the search. A `PartsModel` (`kernel/parts.ts`, with
-// examples in `test/oracles/`) is searched several times faster. Its fairness applies per rule, not per action.
+// examples in `test/simulations/oracles/`) is searched several times faster. Its fairness applies per rule, not per action.
 import { resolve } from "node:path";
 import { pathToFileURL } from "node:url";
 import { parseArgs } from "node:util";

@@ -16,6 +16,6 @@ const { values } = parseArgs({
 const cheapSeconds = values.cheap === undefined ? undefined : Number(values.cheap);
 if (Number.isNaN(cheapSeconds)) throw new Error(`--cheap takes a number of seconds, not “${values.cheap}”.`);
 const selection = values.remaining ? "remaining" : values.full ? "full" : "quick";
-const { runTiers } = await importTypeScript("test/stages/all.ts");
+const { runTiers } = await importTypeScript("test/tools/stages/all.ts");
 const options = { since: values.since, cheapSeconds, recordsCosts: values["record-costs"] };
 process.exitCode = (await runTiers(selection, npmCommand(), options)) ? 0 : 1;

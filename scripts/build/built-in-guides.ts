@@ -1,9 +1,9 @@
 // Reads the built-in guides for the pictures that the build draws from them.
 import { readFileSync } from "node:fs";
-import { builtInSeasons } from "../../src/host/library/built-in-sessions";
-import { knownLabs } from "../../src/host/library/simulations/known-labs";
-import { preparsedLookup, preparsedPath } from "../../src/reading/session/preparsed";
-import { readSeason } from "../../src/reading/typesetting";
+import { builtInSeasons } from "#programs/host/library/built-in-sessions";
+import { knownLabs } from "#programs/host/library/simulations/known-labs";
+import { preparsedLookup, preparsedPath } from "#reading/session/preparsed";
+import { readSeason } from "#reading/typesetting";
 
 const preparsed = preparsedLookup(readFileSync(preparsedPath, "utf8"));
 

@@ -107,9 +107,9 @@ const pages = [
   sessionPages,
   {
     entryPoints: {
-      drawings: "src/webview/stage/drawings.ts",
-      "site-search": "src/webview/site/search.ts",
-      "site-related": "src/webview/site/related.ts",
+      drawings: "src/programs/webview/stage/drawings.ts",
+      "site-search": "src/programs/webview/site/search.ts",
+      "site-related": "src/programs/webview/site/related.ts",
       "pdf-library": pdfLibrary,
     },
     outdir: "dist/webview",
@@ -118,24 +118,24 @@ const pages = [
   },
   // Loaded when the user first types a sentence to tokenise.
   {
-    entryPoints: ["src/webview/chart/tokenizer.ts"],
+    entryPoints: ["src/programs/webview/chart/tokenizer.ts"],
     outfile: "dist/webview/tokenizer.js",
     ...page,
     format: "esm",
     charset: "utf8",
   },
   ...labBundles,
-  { entryPoints: ["src/webview/pages/session/reader.css"], outfile: "dist/webview/reader.css", ...withFonts },
-  { entryPoints: ["src/webview/pages/simulation/lab.css"], outfile: "dist/webview/lab.css", ...withFonts },
-  { entryPoints: ["src/webview/session/ask/ask.css"], outfile: "dist/webview/ask.css" },
-  { entryPoints: ["src/webview/session/ask/ask-tab.css"], outfile: "dist/webview/ask-tab.css" },
-  { entryPoints: ["src/webview/site/site.css"], outfile: "dist/webview/site.css", plugins: [themesPlugin] },
+  { entryPoints: ["src/programs/webview/pages/session/reader.css"], outfile: "dist/webview/reader.css", ...withFonts },
+  { entryPoints: ["src/programs/webview/pages/simulation/lab.css"], outfile: "dist/webview/lab.css", ...withFonts },
+  { entryPoints: ["src/programs/webview/session/ask/ask.css"], outfile: "dist/webview/ask.css" },
+  { entryPoints: ["src/programs/webview/session/ask/ask-tab.css"], outfile: "dist/webview/ask-tab.css" },
+  { entryPoints: ["src/programs/webview/site/site.css"], outfile: "dist/webview/site.css", plugins: [themesPlugin] },
   // These read a PDF without showing it.
   {
     entryPoints: {
-      "pdf-tools": "src/webview/pdf/pdf-tools.ts",
+      "pdf-tools": "src/programs/webview/pdf/pdf-tools.ts",
       // The terminal runs this one in Node.
-      "pdf-thread": "src/cli/papers/pdf-thread.ts",
+      "pdf-thread": "src/programs/cli/papers/pdf-thread.ts",
     },
     external: ["node:*"],
     outdir: "dist/webview",
@@ -147,7 +147,7 @@ const pages = [
   },
   // Imported on demand by the pages that open a PDF.
   {
-    entryPoints: ["src/webview/pdf/pdf-worker-source.ts"],
+    entryPoints: ["src/programs/webview/pdf/pdf-worker-source.ts"],
     outdir: "dist/webview",
     ...page,
     format: "esm",
@@ -157,9 +157,9 @@ const pages = [
   // first, and the renderers of Markdown and formulas with the last.
   {
     entryPoints: {
-      "annotated-pdf": "src/webview/pdf/export/annotated-pdf.ts",
-      article: "src/webview/article/article.ts",
-      "site-notes": "src/webview/site/note-renderer.ts",
+      "annotated-pdf": "src/programs/webview/pdf/export/annotated-pdf.ts",
+      article: "src/programs/webview/article/article.ts",
+      "site-notes": "src/programs/webview/site/note-renderer.ts",
     },
     outdir: "dist/webview",
     chunkNames: "shared-[hash]",
@@ -169,14 +169,19 @@ const pages = [
     plugins: [descriptionsPlugin, withoutFontMetricsPlugin],
   },
   // Loads the stage into "Start here" and a website's home page.
-  { entryPoints: { start: "src/webview/pages/start/main.ts" }, outdir: "dist/webview", ...page, format: "esm" },
+  {
+    entryPoints: { start: "src/programs/webview/pages/start/main.ts" },
+    outdir: "dist/webview",
+    ...page,
+    format: "esm",
+  },
   // Imported when a page first sends text out.
-  { entryPoints: ["src/webview/platform/privacy-filter.ts"], outdir: "dist/webview", ...page, format: "esm" },
+  { entryPoints: ["src/programs/webview/platform/privacy-filter.ts"], outdir: "dist/webview", ...page, format: "esm" },
   // Imported when a page first shows or typesets code.
-  { entryPoints: ["src/webview/ui/code/highlighter.ts"], outdir: "dist/webview", ...page, format: "esm" },
+  { entryPoints: ["src/programs/webview/ui/code/highlighter.ts"], outdir: "dist/webview", ...page, format: "esm" },
   // We use none of the images in pdf.js's style sheet.
   {
-    entryPoints: { paper: "src/webview/session/paper/read-paper.css" },
+    entryPoints: { paper: "src/programs/webview/session/paper/read-paper.css" },
     outdir: "dist/webview",
     loader: { ".svg": "empty", ".gif": "empty" },
     plugins: [pageStylesOnlyPlugin],
@@ -186,7 +191,7 @@ const pages = [
 /** The npm package's bundles. */
 export const terminal = [
   {
-    entryPoints: ["src/cli/main.ts"],
+    entryPoints: ["src/programs/cli/main.ts"],
     outfile: "dist/cli.js",
     ...node,
     plugins: [loadedBeside("compiler/compiling", "site/publishing"), bundledLabsPlugin, librariesPlugin],
@@ -194,7 +199,7 @@ export const terminal = [
     alias: {
       ...smallDecoder,
       // The CLI prints formulas as source text, so it needs no renderer.
-      temml: resolve("src/cli/mcp/no-formulas.ts"),
+      temml: resolve("src/programs/cli/mcp/no-formulas.ts"),
       // Its ES module depends on `import.meta.url`, which a CommonJS bundle lacks.
       tinyglobby: createRequire(import.meta.url).resolve("tinyglobby"),
     },
@@ -203,7 +208,7 @@ export const terminal = [
   ...sharedWithTerminal.map(lazyEntry),
   { entryPoints: libraries, outdir: "dist/libraries", ...page, format: "cjs", plugins: [usedEncodingModelsPlugin] },
   {
-    entryPoints: ["src/site/publishing.ts"],
+    entryPoints: ["src/programs/site/publishing.ts"],
     outfile: "dist/publishing.js",
     ...node,
     plugins: [loadedBeside("compiler/compiling", "reading/typesetting"), librariesPlugin, withoutFontMetricsPlugin],
@@ -215,17 +220,17 @@ export const terminal = [
 
 /** The extension's bundles, which include the npm package's. */
 export const product = [
-  { entryPoints: ["src/host/extension.ts"], outfile: "dist/extension.js", ...hostInNode },
+  { entryPoints: ["src/programs/host/extension.ts"], outfile: "dist/extension.js", ...hostInNode },
   {
-    entryPoints: ["src/host/extension.ts"],
+    entryPoints: ["src/programs/host/extension.ts"],
     outfile: "dist/extension.web.js",
     ...hostInWeb,
     plugins: [lazyPlugin, ...hostInWeb.plugins],
   },
-  { entryPoints: ["src/host/platform/lazy.ts"], outfile: "dist/lazy.js", ...hostInNode },
+  { entryPoints: ["src/programs/host/platform/lazy.ts"], outfile: "dist/lazy.js", ...hostInNode },
   ...lazyModules.filter((module) => !sharedWithTerminal.includes(module)).map(lazyEntry),
   {
-    entryPoints: ["src/host/node/real-programs/start-program.ts"],
+    entryPoints: ["src/programs/host/node/real-programs/start-program.ts"],
     outfile: "dist/start-program.js",
     ...node,
     // grpc-js needs proto-loader only for .proto files, which we do not use. Node's own streams replace hpack.js's
@@ -233,43 +238,47 @@ export const product = [
     external: ["@grpc/proto-loader"],
     alias: { "readable-stream": "node:stream" },
   },
-  { entryPoints: ["src/host/node/disk/rename-over.ts"], outfile: "dist/rename-over.js", ...node },
-  { entryPoints: ["src/host/node/watching/watch-subfolders.ts"], outfile: "dist/watch-subfolders.js", ...node },
-  { entryPoints: ["src/host/node/network/guarded-fetch.ts"], outfile: "dist/guarded-fetch.js", ...node },
+  { entryPoints: ["src/programs/host/node/disk/rename-over.ts"], outfile: "dist/rename-over.js", ...node },
+  {
+    entryPoints: ["src/programs/host/node/watching/watch-subfolders.ts"],
+    outfile: "dist/watch-subfolders.js",
+    ...node,
+  },
+  { entryPoints: ["src/programs/host/node/network/guarded-fetch.ts"], outfile: "dist/guarded-fetch.js", ...node },
   simulationTab,
   draftCheckBundle,
   // The workbench relays each request slowly, so this copies the viewer instead of sharing the session's chunks.
   {
-    entryPoints: ["src/webview/pages/session/first-page.tsx"],
+    entryPoints: ["src/programs/webview/pages/session/first-page.tsx"],
     outdir: "dist/webview",
     ...page,
     format: "esm",
     plugins: [sharedPdfLibraryPlugin],
   },
-  { entryPoints: ["src/webview/pages/history/main.tsx"], outfile: "dist/webview/history.js", ...page },
+  { entryPoints: ["src/programs/webview/pages/history/main.tsx"], outfile: "dist/webview/history.js", ...page },
   {
-    entryPoints: ["src/webview/pages/planner/main.tsx"],
+    entryPoints: ["src/programs/webview/pages/planner/main.tsx"],
     outfile: "dist/webview/planner.js",
     ...page,
     format: "esm",
     external: ["stream"],
   },
-  { entryPoints: ["src/webview/pages/identify/main.ts"], outfile: "dist/webview/identify.js", ...page },
-  { entryPoints: ["src/webview/ui/base.css"], outfile: "dist/webview/identify.css" },
+  { entryPoints: ["src/programs/webview/pages/identify/main.ts"], outfile: "dist/webview/identify.js", ...page },
+  { entryPoints: ["src/programs/webview/ui/base.css"], outfile: "dist/webview/identify.css" },
   {
-    entryPoints: ["src/webview/pages/session/export/export.css"],
+    entryPoints: ["src/programs/webview/pages/session/export/export.css"],
     outfile: "dist/webview/export.css",
     loader: { ".woff2": "empty" },
   },
-  { entryPoints: ["src/webview/pages/session/export/picture.css"], outfile: "dist/webview/picture.css" },
-  { entryPoints: ["src/webview/pages/session/export/brief.css"], outfile: "dist/webview/brief.css" },
-  { entryPoints: ["src/webview/pages/start/start.css"], outfile: "dist/webview/start.css", ...withFonts },
-  { entryPoints: ["src/webview/pages/history/history.css"], outfile: "dist/webview/history.css" },
-  { entryPoints: ["src/webview/pages/questions/main.tsx"], outfile: "dist/webview/questions.js", ...page },
-  { entryPoints: ["src/webview/pages/questions/questions.css"], outfile: "dist/webview/questions.css" },
-  { entryPoints: ["src/webview/pages/library/main.tsx"], outfile: "dist/webview/library.js", ...page },
-  { entryPoints: ["src/webview/pages/library/library.css"], outfile: "dist/webview/library.css" },
-  { entryPoints: ["src/webview/pages/planner/planner.css"], outfile: "dist/webview/planner.css" },
+  { entryPoints: ["src/programs/webview/pages/session/export/picture.css"], outfile: "dist/webview/picture.css" },
+  { entryPoints: ["src/programs/webview/pages/session/export/brief.css"], outfile: "dist/webview/brief.css" },
+  { entryPoints: ["src/programs/webview/pages/start/start.css"], outfile: "dist/webview/start.css", ...withFonts },
+  { entryPoints: ["src/programs/webview/pages/history/history.css"], outfile: "dist/webview/history.css" },
+  { entryPoints: ["src/programs/webview/pages/questions/main.tsx"], outfile: "dist/webview/questions.js", ...page },
+  { entryPoints: ["src/programs/webview/pages/questions/questions.css"], outfile: "dist/webview/questions.css" },
+  { entryPoints: ["src/programs/webview/pages/library/main.tsx"], outfile: "dist/webview/library.js", ...page },
+  { entryPoints: ["src/programs/webview/pages/library/library.css"], outfile: "dist/webview/library.css" },
+  { entryPoints: ["src/programs/webview/pages/planner/planner.css"], outfile: "dist/webview/planner.css" },
   ...terminal,
 ];
 
@@ -284,11 +293,11 @@ export const tests = [
   { entryPoints: ["test/editor/install.ts"], outfile: "out/editor/install.mjs", ...script },
   { entryPoints: ["test/editor/run-host.ts"], outfile: "out/editor/run-host.mjs", ...script },
   {
-    entryPoints: ["test/host/index.ts"],
+    entryPoints: ["test/editor/host/index.ts"],
     outfile: "out/host/index.js",
     ...node,
     minify: false,
     external: ["vscode", "mocha"],
   },
-  { entryPoints: ["test/web/index.ts"], outfile: "out/web/index.js", ...hostInWeb, minify: false },
+  { entryPoints: ["test/editor/web/index.ts"], outfile: "out/web/index.js", ...hostInWeb, minify: false },
 ];

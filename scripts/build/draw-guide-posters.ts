@@ -1,19 +1,19 @@
 // Draws a poster for each guide of the library from one of its own scenes, with its own names. The first season's
 // guides are each about one simulation, whose poster serves. The build bundles and runs this module (see posters.mjs).
-import { withCast } from "../../src/lab-kit/story/cast";
-import { runOfScene } from "../../src/lab-kit/scenes/guide-runs";
-import { restingPicture } from "../../src/lab-kit/handles/resting-picture";
-import { labs } from "../../src/labs";
-import { figureWidth } from "../../src/reading/figures/figure";
-import { findFigure } from "../../src/reading/figures/index";
-import { guidePosterName } from "../../src/reading/library-topics";
-import { labOf, type Scene, standsAlone } from "../../src/reading/model/scene";
-import type { Session } from "../../src/reading/model/session";
-import { type Poster, posterSize } from "../../src/site/posters";
-import { diagramToSvg } from "../../src/views/diagram/diagram-file";
-import { group } from "../../src/views/draw/marks";
-import { type FileOptions, marksToFile, svgMargin } from "../../src/views/draw/svg-file";
-import { RunIndex } from "../../src/views/run-index";
+import { withCast } from "#simulator/lab-kit/story/cast";
+import { runOfScene } from "#simulator/lab-kit/scenes/guide-runs";
+import { restingPicture } from "#simulator/lab-kit/handles/resting-picture";
+import { labs } from "#simulations/index";
+import { figureWidth } from "#simulations/figures/figure";
+import { findFigure } from "#simulations/figures/index";
+import { guidePosterName } from "#reading/library-topics";
+import { labOf, type Scene, standsAlone } from "#reading/model/scene";
+import type { Session } from "#reading/model/session";
+import { type Poster, posterSize } from "#programs/site/posters";
+import { diagramToSvg } from "#simulator/views/diagram/diagram-file";
+import { group } from "#simulator/views/draw/marks";
+import { type FileOptions, marksToFile, svgMargin } from "#simulator/views/draw/svg-file";
+import { RunIndex } from "#simulator/views/run-index";
 import { guidesBySeason } from "./built-in-guides";
 
 type Painter = (options: FileOptions) => string;

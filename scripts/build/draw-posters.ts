@@ -1,14 +1,14 @@
 // Draws the poster of every built-in simulation. The build bundles and runs this module (see posters.mjs).
-import { runToEnd } from "../../src/base/generators";
-import { resolveStudySettings } from "../../src/lab-kit/charts/evaluate-study";
-import type { Lab } from "../../src/lab-kit/lab";
-import { posterSvg } from "../../src/lab-kit/story/poster-svg";
-import type { Study } from "../../src/lab-kit/charts/study";
-import { drawResult, openingTask } from "../../src/lab-kit/charts/study-drawing";
-import { runStudyTask } from "../../src/lab-kit/charts/study-task";
-import { labs, studies } from "../../src/labs";
-import { type Poster, posterSize } from "../../src/site/posters";
-import { chartToSvg } from "../../src/views/chart/chart-file";
+import { runToEnd } from "#base/generators";
+import { resolveStudySettings } from "#simulator/lab-kit/charts/evaluate-study";
+import type { Lab } from "#simulator/lab-kit/lab";
+import { posterSvg } from "#simulator/lab-kit/story/poster-svg";
+import type { Study } from "#simulator/lab-kit/charts/study";
+import { drawResult, openingTask } from "#simulator/lab-kit/charts/study-drawing";
+import { runStudyTask } from "#simulator/lab-kit/charts/study-task";
+import { labs, studies } from "#simulations/index";
+import { type Poster, posterSize } from "#programs/site/posters";
+import { chartToSvg } from "#simulator/views/chart/chart-file";
 
 /** Few enough for every build to compute. */
 const seeds = 5;

@@ -2,33 +2,34 @@
 import { basename, relative, resolve } from "node:path";
 import { root } from "../project.mjs";
 
-/** The modules that src/host/platform/lazy.ts loads. Each is a separate bundle, shared by the Node and web hosts. */
+/** The modules that src/programs/host/platform/lazy.ts loads. Each is a separate bundle, shared by the Node and web hosts. */
 export const lazyModules = [
-  "src/host/activation/create-services.ts",
+  "src/programs/host/activation/create-services.ts",
   "src/reading/typesetting.ts",
   "src/reading/finding.ts",
-  "src/lab-kit/compiler/compiling.ts",
-  "src/host/commands/authoring/authoring.ts",
-  "src/host/commands/authoring/written-session.ts",
-  "src/host/commands/export-session.ts",
+  "src/simulator/lab-kit/compiler/compiling.ts",
+  "src/programs/host/commands/authoring/authoring.ts",
+  "src/programs/host/commands/authoring/written-session.ts",
+  "src/programs/host/commands/export-session.ts",
 ];
-export const sharedWithTerminal = ["src/lab-kit/compiler/compiling.ts", "src/reading/typesetting.ts"];
+export const sharedWithTerminal = ["src/simulator/lab-kit/compiler/compiling.ts", "src/reading/typesetting.ts"];
 /** Lazy modules that need Node. */
 export const lazyInNode = [
-  "src/host/node/real-programs/start-program.ts",
-  "src/site/publishing.ts",
-  "src/host/node/disk/rename-over.ts",
-  "src/host/node/watching/watch-subfolders.ts",
-  "src/host/node/network/guarded-fetch.ts",
+  "src/programs/host/node/real-programs/start-program.ts",
+  "src/programs/site/publishing.ts",
+  "src/programs/host/node/disk/rename-over.ts",
+  "src/programs/host/node/watching/watch-subfolders.ts",
+  "src/programs/host/node/network/guarded-fetch.ts",
 ];
 
 /** Leaves each `import()` in the host to load a bundle of its own. */
 export const lazyPlugin = {
   name: "lazy",
   setup({ onResolve }) {
-    onResolve({ filter: /^\./ }, ({ kind, path, resolveDir }) => {
+    onResolve({ filter: /^[.#]/ }, ({ kind, path, resolveDir }) => {
       if (kind !== "dynamic-import") return undefined;
-      const module = `${relative(root, resolve(resolveDir, path)).replaceAll("\\", "/")}.ts`;
+      const file = path.startsWith("#") ? resolve(root, "src", path.slice(1)) : resolve(resolveDir, path);
+      const module = `${relative(root, file).replaceAll("\\", "/")}.ts`;
       if (![...lazyModules, ...lazyInNode].includes(module))
         throw new Error(`${module} is imported lazily, but is not in the list of lazy modules.`);
       return { path: `./${basename(path)}.js`, external: true };
@@ -39,7 +40,7 @@ export const lazyPlugin = {
 export const lazyInWebPlugin = {
   name: "lazy in the web",
   setup({ onResolve }) {
-    onResolve({ filter: /\/lazy$/ }, () => ({ path: resolve("src/host/platform/lazy.web.ts") }));
+    onResolve({ filter: /\/lazy$/ }, () => ({ path: resolve("src/programs/host/platform/lazy.web.ts") }));
   },
 };
 
@@ -55,7 +56,7 @@ export const lazyInSharedPlugin = {
 export const loadedBeside = (...modules) => ({
   name: "loaded beside",
   setup({ onResolve }) {
-    const filter = new RegExp(`/(${modules.join("|")})$`);
+    const filter = new RegExp(`[#/](${modules.join("|")})$`);
     onResolve({ filter }, ({ path }) => ({ path: `./${basename(path)}.js`, external: true }));
   },
 });

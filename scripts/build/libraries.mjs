@@ -26,7 +26,7 @@ export const librariesPlugin = {
       namespace === "parser" ? undefined : { path, namespace: "parser", sideEffects: false },
     );
     onLoad({ filter: /.*/, namespace: "parser" }, () => ({ contents: parserOnDemand }));
-    const filter = new RegExp(`^(\\..*/)?(${Object.keys(libraries).join("|")})(\\.js)?$`);
+    const filter = new RegExp(`^([.#].*/)?(${Object.keys(libraries).join("|")})(\\.js)?$`);
     onResolve({ filter }, ({ path }) => ({
       path: `./libraries/${filter.exec(path)[2]}.js`,
       external: true,

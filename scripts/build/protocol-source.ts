@@ -1,9 +1,9 @@
 // Reads what “In code” shows for a built-in protocol, with the same function that compiles a user's file.
 import { existsSync, readFileSync } from "node:fs";
-import { findRuleCode } from "../../src/lab-kit/compiler/rule-code";
-import { tokenizeSource } from "../../src/lab-kit/compiler/tokens";
-import type { CodeLine } from "../../src/lab-kit/lab";
-import type { ProtocolSource } from "../../src/lab-kit/public/rule-source";
+import { findRuleCode } from "#simulator/lab-kit/compiler/rule-code";
+import { tokenizeSource } from "#simulator/lab-kit/compiler/tokens";
+import type { CodeLine } from "#simulator/lab-kit/lab";
+import type { ProtocolSource } from "#simulator/lab-kit/public/rule-source";
 
 /** Returns the handlers of a one-file version, which lie between its first heading and “The simulation”. */
 function handlersIn(path: string): readonly CodeLine[] {
@@ -16,7 +16,7 @@ function handlersIn(path: string): readonly CodeLine[] {
 
 /** Returns the file with a protocol's handlers, and the place for its one-file version, which few protocols have. */
 export const sourceFilesOf = (id: string): { readonly path: string; readonly oneFile: string } => ({
-  path: `src/labs/protocols/${id}/protocol.ts`,
+  path: `src/simulations/protocols/${id}/protocol.ts`,
   oneFile: `media/examples/simulations/short-${id}.lab.ts`,
 });
 

@@ -1,7 +1,7 @@
 // The JSON schemas that the package ships, keyed by their path.
 import * as z from "zod/mini";
-import { scheduleSchema } from "../../src/importer/formats/schedule-schema";
-import { sessionSchema } from "../../src/reading/session/session-schema";
+import { scheduleSchema } from "#reading/importer/formats/schedule-schema";
+import { sessionSchema } from "#reading/session/session-schema";
 
 const asFile = (schema: object): string => `${JSON.stringify(schema, undefined, 2)}\n`;
 

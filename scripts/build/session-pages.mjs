@@ -11,22 +11,22 @@ import { sharedPdfLibrary } from "./pdfjs.mjs";
 
 /** The scripts with which a page starts. */
 const pages = {
-  reader: "src/webview/pages/session/main.tsx",
-  "site-lab": "src/webview/pages/simulation/main.tsx",
-  site: "src/webview/site/main.ts",
+  reader: "src/programs/webview/pages/session/main.tsx",
+  "site-lab": "src/programs/webview/pages/simulation/main.tsx",
+  site: "src/programs/webview/site/main.ts",
 };
 
 /** What the session's page imports later. */
 const parts = {
-  players: "src/webview/figures/players.tsx",
-  stage: "src/webview/stage/stage-view.tsx",
-  "read-it": "src/webview/session/paper/read-it.tsx",
-  discussion: "src/webview/session/lazy-discussion.ts",
-  ask: "src/webview/session/ask/lazy-ask.ts",
-  drafting: "src/webview/session/ask/prepare-simulation.ts",
-  meeting: "src/webview/meeting/meeting-view.tsx",
-  "run-view": "src/webview/pages/session/run-view.tsx",
-  paper: "src/webview/pdf/paper-controller.tsx",
+  players: "src/programs/webview/figures/players.tsx",
+  stage: "src/programs/webview/stage/stage-view.tsx",
+  "read-it": "src/programs/webview/session/paper/read-it.tsx",
+  discussion: "src/programs/webview/session/lazy-discussion.ts",
+  ask: "src/programs/webview/session/ask/lazy-ask.ts",
+  drafting: "src/programs/webview/session/ask/prepare-simulation.ts",
+  meeting: "src/programs/webview/meeting/meeting-view.tsx",
+  "run-view": "src/programs/webview/pages/session/run-view.tsx",
+  paper: "src/programs/webview/pdf/paper-controller.tsx",
 };
 
 export const sessionPages = { entryPoints: { ...pages, ...parts }, outdir: "dist/webview" };

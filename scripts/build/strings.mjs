@@ -4,7 +4,7 @@ import { resolve } from "node:path";
 import { root } from "../project.mjs";
 
 export function writeL10nBundle() {
-  const host = resolve(root, "src/host");
+  const host = resolve(root, "src/programs/host");
   const files = readdirSync(host, { recursive: true, encoding: "utf8" }).filter((name) => name.endsWith(".ts"));
   const strings = files.flatMap((name) => localisableStrings(readFileSync(resolve(host, name), "utf8"), name));
   const bundle = Object.fromEntries([...new Set(strings)].toSorted().map((text) => [text, text]));

@@ -1,11 +1,11 @@
-// Compiles the checker's inner loops (src/checker/search/assembly) to WebAssembly. The result is tracked as a
+// Compiles the checker's inner loops (src/simulator/checker/search/assembly) to WebAssembly. The result is tracked as a
 // TypeScript module, so that tests need no build.
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { resolve } from "node:path";
 import { root } from "../project.mjs";
 
-const folder = resolve(root, "src/checker/search");
+const folder = resolve(root, "src/simulator/checker/search");
 const compiled = resolve(folder, "compiled-loops.ts");
 
 /** Hashes the sources. The compiled module records the hash, which shows whether it is stale. */

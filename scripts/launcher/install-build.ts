@@ -2,7 +2,7 @@
 import { createHash } from "node:crypto";
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
-import { errorMessage } from "../../src/base/errors";
+import { errorMessage } from "#base/errors";
 
 interface Editor {
   readonly command: string;

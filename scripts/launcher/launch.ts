@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { existsSync } from "node:fs";
 import { homedir } from "node:os";
 import { join } from "node:path";
-import { errorMessage } from "../../src/base/errors";
+import { errorMessage } from "#base/errors";
 import { type Choice, choicesFor, type ServedEditor, startFirst } from "./choices";
 import { launchCommand } from "./desktop-editors";
 import { isBuildCurrent } from "./last-build";

@@ -1,7 +1,7 @@
 // Serves the built-in guides as a website, which needs no editor.
 import { execFileSync } from "node:child_process";
 import { join } from "node:path";
-import { type PreviewServer, startPreviewServer } from "../../src/site/preview-server";
+import { type PreviewServer, startPreviewServer } from "#programs/site/preview-server";
 import { freePortFrom } from "./ports";
 
 /** The website keeps notes and progress in the browser, by port, so every start uses the same one. */

@@ -1,14 +1,14 @@
 // Implements `npm run model`: counts a user's model's states and prints the shortest counterexamples.
-import { searchLiveness, type LassoRun } from "../../src/checker/liveness/search-liveness";
-import { type SearchBounds, defaultSearchBounds } from "../../src/checker/search/bounds";
-import { exploreAll } from "../../src/checker/search/explore";
-import { type ModelAction, packModel } from "../../src/checker/encoding/pack-model";
-import type { PackedModel } from "../../src/checker/encoding/packed";
-import { type PartsAction, packPartsModel } from "../../src/checker/encoding/pack-parts";
-import { formatSearchSummary } from "../../src/cli/timed-search";
-import type { Model } from "../../src/kernel/model";
-import type { PartsModel, PartsRule } from "../../src/kernel/parts";
-import { goalTitle } from "../../src/lab-kit/checks/liveness";
+import { searchLiveness, type LassoRun } from "#simulator/checker/liveness/search-liveness";
+import { type SearchBounds, defaultSearchBounds } from "#simulator/checker/search/bounds";
+import { exploreAll } from "#simulator/checker/search/explore";
+import { type ModelAction, packModel } from "#simulator/checker/encoding/pack-model";
+import type { PackedModel } from "#simulator/checker/encoding/packed";
+import { type PartsAction, packPartsModel } from "#simulator/checker/encoding/pack-parts";
+import { formatSearchSummary } from "#programs/cli/timed-search";
+import type { Model } from "#simulator/kernel/model";
+import type { PartsModel, PartsRule } from "#simulator/kernel/parts";
+import { goalTitle } from "#simulator/lab-kit/checks/liveness";
 import { checkProperties, withErrorContext, partsWithErrorContext } from "./model-errors";
 
 interface ModelOptions {

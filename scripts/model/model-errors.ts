@@ -1,6 +1,6 @@
 // Validates a user's model and wraps its functions, so that errors name the action and state in the model's own terms.
-import type { Model, Property } from "../../src/kernel/model";
-import type { PartsModel } from "../../src/kernel/parts";
+import type { Model, Property } from "#simulator/kernel/model";
+import type { PartsModel } from "#simulator/kernel/parts";
 
 const kinds = ["always", "reachable"];
 

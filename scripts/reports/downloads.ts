@@ -1,11 +1,11 @@
 // Downloads the papers of the built-in sessions over the network.
 import { readFileSync } from "node:fs";
-import { builtInSeasons } from "../../src/host/library/built-in-sessions";
-import { downloadPaper } from "../../src/host/library/download/download";
-import { knownLabs } from "../../src/host/library/simulations/known-labs";
-import { pdfUrls } from "../../src/reading/papers/pdf-url";
-import { pathReadings } from "../../src/reading/path/steps";
-import { parseSession } from "../../src/reading/session/parse-session";
+import { builtInSeasons } from "#programs/host/library/built-in-sessions";
+import { downloadPaper } from "#programs/host/library/download/download";
+import { knownLabs } from "#programs/host/library/simulations/known-labs";
+import { pdfUrls } from "#reading/papers/pdf-url";
+import { pathReadings } from "#reading/path/steps";
+import { parseSession } from "#reading/session/parse-session";
 
 /** Prints a line for each paper, and returns whether all of them arrived. */
 export async function checkDownloads(print: (line: string) => void): Promise<boolean> {

@@ -1,6 +1,6 @@
 // Formats the published numbers next to the simulated ones.
-import { figures } from "../../test/figures/index";
-import { isWithin } from "../../test/figures/figure";
+import { figures } from "#test/simulations/published-figures/index";
+import { isWithin } from "#test/simulations/published-figures/figure";
 
 const number = (of: number): string => (Math.abs(of) >= 1000 ? of.toFixed(0) : String(Number(of.toPrecision(4))));
 

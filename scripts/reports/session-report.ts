@@ -1,9 +1,9 @@
 // Implements `npm run sessions`: each shipped session's length, reading time and number of links into simulations.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import { builtInSeasons } from "../../src/host/library/built-in-sessions";
-import { knownLabs } from "../../src/host/library/simulations/known-labs";
-import { readSeason } from "../../src/reading/season/read-season";
+import { builtInSeasons } from "#programs/host/library/built-in-sessions";
+import { knownLabs } from "#programs/host/library/simulations/known-labs";
+import { readSeason } from "#reading/season/read-season";
 import { minutesToRead, wordCount } from "./word-count";
 
 /** `root` is the project root. */

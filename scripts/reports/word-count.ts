@@ -1,7 +1,7 @@
 // Counts a session's words, separately for the visible guide, the folded parts and the discussion.
-import { plainText } from "../../src/reading/markdown/blocks-plugin";
-import { parseMarkdown } from "../../src/reading/render/markdown";
-import type { Session } from "../../src/reading/model/session";
+import { plainText } from "#reading/markdown/blocks-plugin";
+import { parseMarkdown } from "#reading/render/markdown";
+import type { Session } from "#reading/model/session";
 
 interface WordCount {
   readonly open: number;

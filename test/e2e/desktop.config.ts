@@ -1,6 +1,6 @@
 // Runs the README's first steps in a downloaded desktop VS Code, and saves every screenshot.
 import type { ViteUserConfig } from "vitest/config";
-import { browserTests } from "../stages/browser-tests.ts";
+import { browserTests } from "../tools/stages/browser-tests.ts";
 
 const shared = browserTests("e2e");
 

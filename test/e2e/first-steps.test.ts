@@ -4,15 +4,15 @@ import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame, Page } from "playwright-core";
 import { expect, inject, test } from "vitest";
-import { sharedBrowser } from "../editor/browser";
-import { pick, reachFileDialog, runCommand, uploadPdf, webviewFrame } from "../editor/drive";
-import { writeFiles } from "../editor/session";
-import { UNATTENDED } from "../editor/settings";
-import { START_MS } from "../editor/timeouts";
-import { step } from "../editor/step";
-import { readAt, stageOf, untilStaged } from "../pages/guide/article-parts";
-import { finishedText } from "../pages/paper-parts";
-import { ledger } from "../papers/ledger";
+import { sharedBrowser } from "#test/editor/browser";
+import { pick, reachFileDialog, runCommand, uploadPdf, webviewFrame } from "#test/editor/drive";
+import { writeFiles } from "#test/editor/session";
+import { UNATTENDED } from "#test/editor/settings";
+import { START_MS } from "#test/editor/timeouts";
+import { step } from "#test/editor/step";
+import { readAt, stageOf, untilStaged } from "#test/pages/guide/article-parts";
+import { finishedText } from "#test/pages/paper-parts";
+import { ledger } from "#test/support/papers/ledger";
 import { useSession } from "./fixture";
 import {
   clearWorkbench,

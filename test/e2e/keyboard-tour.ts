@@ -3,7 +3,7 @@ import { lstatSync, readFileSync, renameSync, symlinkSync } from "node:fs";
 import type { Frame, Locator, Page } from "playwright-core";
 import { expect } from "vitest";
 import { openGuidePart, openPart } from "./path-bar";
-import { pick, runById, runCommand } from "../editor/drive";
+import { pick, runById, runCommand } from "#test/editor/drive";
 import { expectVisibleFocus, keyboardIn, keysTo } from "./keys";
 import { title } from "./own-session";
 import {

@@ -1,6 +1,6 @@
 // Helpers for reading the editor's persisted state and reloading the window.
 import type { Page } from "playwright-core";
-import { drawn } from "../editor/workbench";
+import { drawn } from "#test/editor/workbench";
 import { eventually } from "./panels";
 
 /** Returns the state that the editor has persisted for the next window: its layout and extension storage. */

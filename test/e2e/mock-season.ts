@@ -2,15 +2,15 @@
 // READINGS may name a folder of real files, laid out by host and path, to serve instead where it has them.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { withoutFragment } from "../../src/base/text";
-import { pdfUrls } from "../../src/reading/papers/pdf-url";
-import { isArticle } from "../../src/reading/model/reading-kind";
-import type { PlanStep, Reading } from "../../src/reading/model/session";
-import { projectRoot } from "../editor/paths";
-import { makePdf } from "../papers/make-pdf";
-import { type Block, preprint, setPaper } from "../papers/set-paper";
-import { blogPage, paragraphsOf, proseOf, startMockHost } from "../papers/web-pages";
-import { shippedSeason } from "../unit/host/shipped-catalogue";
+import { withoutFragment } from "#base/text";
+import { pdfUrls } from "#reading/papers/pdf-url";
+import { isArticle } from "#reading/model/reading-kind";
+import type { PlanStep, Reading } from "#reading/model/session";
+import { projectRoot } from "#test/editor/paths";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { type Block, preprint, setPaper } from "#test/support/papers/set-paper";
+import { blogPage, paragraphsOf, proseOf, startMockHost } from "#test/support/papers/web-pages";
+import { shippedSeason } from "#test/programs/host/shipped-catalogue";
 
 const season = "summer-2021";
 /** Added to the sessions' numbers, to tell them from the built-in ones. */

@@ -1,9 +1,9 @@
 // Whatever is clicked in the tree or named in the palette opens beside its own text, before and after a reload.
 import type { Frame, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { runCommand, webviewFrame } from "../editor/drive";
-import { UNATTENDED } from "../editor/settings";
-import { step } from "../editor/step";
+import { runCommand, webviewFrame } from "#test/editor/drive";
+import { UNATTENDED } from "#test/editor/settings";
+import { step } from "#test/editor/step";
 import { useSession } from "./fixture";
 import { storedPanels } from "./memory";
 import { clearWorkbench, eventually, openSidebar, row, simulationBeside, standing, unfold } from "./panels";

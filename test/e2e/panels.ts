@@ -3,9 +3,9 @@
 import type { Frame, Locator, Page } from "playwright-core";
 import { openPoint } from "./path-bar";
 import { expect, vi } from "vitest";
-import { openContainer, runById, webviewFrame } from "../editor/drive";
-import { WAIT_MS } from "../editor/timeouts";
-import { DISPLAY_NAME } from "../editor/vsix";
+import { openContainer, runById, webviewFrame } from "#test/editor/drive";
+import { WAIT_MS } from "#test/editor/timeouts";
+import { DISPLAY_NAME } from "#test/editor/vsix";
 
 export const SESSION_2 = "What Archeology Can Teach Us about Distributed Systems";
 export const PAXOS = "Paxos";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import MarkdownIt from "markdown-it";
 import type { Browser } from "playwright-core";
 import { parse } from "yaml";
-import { projectRoot } from "../editor/paths";
+import { projectRoot } from "#test/editor/paths";
 
 interface Guide {
   readonly short: string;

@@ -1,11 +1,11 @@
 // Tours of the product, which follow the manual's steps and stop wherever it has a screenshot.
 import { join } from "node:path";
 import type { Browser, Frame, Locator, Page } from "playwright-core";
-import { startPreviewServer } from "../../src/site/preview-server";
-import { pick, reachFileDialog, runCommand, setTheme, uploadPdf, webviewFrame } from "../editor/drive";
-import { writeFiles } from "../editor/session";
-import { readAt, stageOf } from "../pages/guide/article-parts";
-import { line } from "../pages/paper-parts";
+import { startPreviewServer } from "#programs/site/preview-server";
+import { pick, reachFileDialog, runCommand, setTheme, uploadPdf, webviewFrame } from "#test/editor/drive";
+import { writeFiles } from "#test/editor/session";
+import { readAt, stageOf } from "#test/pages/guide/article-parts";
+import { line } from "#test/pages/paper-parts";
 import { Film } from "./film";
 import { act, labFrame, node, openSidebar, outcome, row, transport, yourTurn } from "./panels";
 import { chooseForRow, pasteIntoFocus } from "./planner";

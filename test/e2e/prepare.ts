@@ -2,10 +2,10 @@
 import { join } from "node:path";
 import { createVSIX } from "@vscode/vsce";
 import type { TestProject } from "vitest/node";
-import { ensureChromium } from "../editor/chromium";
-import { outPath, projectRoot } from "../editor/paths";
-import { startEditor } from "../editor/session";
-import { findVsix } from "../editor/vsix";
+import { ensureChromium } from "#test/editor/chromium";
+import { outPath, projectRoot } from "#test/editor/paths";
+import { startEditor } from "#test/editor/session";
+import { findVsix } from "#test/editor/vsix";
 
 declare module "vitest" {
   interface ProvidedContext {

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame } from "playwright-core";
-import { projectRoot } from "../editor/paths";
+import { projectRoot } from "#test/editor/paths";
 
 /** Returns the theme's values for the CSS variables that our pages use. */
 export function coloursIn(panel: Frame): Promise<Readonly<Record<string, string>>> {

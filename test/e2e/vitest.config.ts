@@ -1,4 +1,4 @@
 // Configuration for the end-to-end tests, which run the extension in an editor.
-import { browserTests } from "../stages/browser-tests.ts";
+import { browserTests } from "../tools/stages/browser-tests.ts";
 
 export default browserTests("e2e");

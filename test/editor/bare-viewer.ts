@@ -64,7 +64,7 @@ export async function packageBareViewer(folder: string): Promise<string> {
   });
   await build({
     ...bundle,
-    entryPoints: [join(projectRoot, "src/webview/pdf/pdf-worker.ts")],
+    entryPoints: [join(projectRoot, "src/programs/webview/pdf/pdf-worker.ts")],
     outfile: join(folder, "dist/worker.js"),
   });
   const packagePath = join(folder, "bare-viewer.vsix");

@@ -1,7 +1,7 @@
 // Helpers for benchmarks in the real editor: fresh windows and a results table.
 import { join } from "node:path";
 import type { Page } from "playwright-core";
-import { known } from "../e2e/panels";
+import { known } from "#test/e2e/panels";
 import type { Activation } from "./drive";
 import { type EditorOptions, startDrivenEditor, writeFiles } from "./session";
 import { findVsix } from "./vsix";

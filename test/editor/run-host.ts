@@ -8,7 +8,7 @@ import { parseArgs } from "node:util";
 import { runTests } from "@vscode/test-electron";
 import { hasDisplay } from "../../scripts/launcher/display";
 import { outPath, projectRoot, temporaryFolder } from "./paths";
-import { lineOf, readResults } from "../stages/results";
+import { lineOf, readResults } from "#test/tools/stages/results";
 import { GREP_VARIABLE, RESULTS_VARIABLE } from "./results";
 import { QUIET, UNATTENDED_FLAGS } from "./settings";
 

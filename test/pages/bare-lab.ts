@@ -1,8 +1,8 @@
 // Opens the simulation page without an editor, with the same security policy, scripts and messages.
 import type { Browser, Page } from "playwright-core";
-import { labHostContract, labPageContract } from "../../src/wire/lab";
-import type { LabTarget, SavedLab } from "../../src/wire/run";
-import type { RpcHandlers } from "../../src/wire/rpc";
+import { labHostContract, labPageContract } from "#programs/wire/lab";
+import type { LabTarget, SavedLab } from "#programs/wire/run";
+import type { RpcHandlers } from "#programs/wire/rpc";
 import { type Alone, openAlone } from "./page-alone";
 
 export interface BareLab extends Alone<typeof labPageContract> {

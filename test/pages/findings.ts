@@ -1,9 +1,9 @@
 // Runs axe-core on a page in the four kinds of theme.
 import type { Page } from "playwright-core";
-import { complaints, runAxe } from "../editor/axe";
-import { type Theme, THEMES } from "../editor/drive";
-import { wear } from "../player/colours";
-import { oneIn } from "../sample";
+import { complaints, runAxe } from "#test/editor/axe";
+import { type Theme, THEMES } from "#test/editor/drive";
+import { wear } from "./player/colours";
+import { oneIn } from "#test/support/sample";
 
 export const themes = Object.keys(THEMES) as readonly Theme[];
 

@@ -1,8 +1,8 @@
 // Tells the host's timers from those of the test and of Playwright, which run in the same process, and keeps the
 // host offline.
 import { AsyncLocalStorage } from "node:async_hooks";
-import { CookieJar } from "../../src/host/node/network/guarded-fetch";
-import { lazy } from "../../src/host/platform/lazy";
+import { CookieJar } from "#programs/host/node/network/guarded-fetch";
+import { lazy } from "#programs/host/platform/lazy";
 
 /** A longer timer is a timeout or removes a notice, so nothing waits for it. */
 export const DEBOUNCE_MAX_MS = 1000;

@@ -1,10 +1,10 @@
 // Opens a simulation for one test, with real layout, keyboard input and workers but no editor.
 import type { Frame, Page } from "playwright-core";
 import { onTestFinished } from "vitest";
-import { sharedBrowser } from "../editor/browser";
-import { keepFailure, takePicture } from "../editor/picture";
-import { WAIT_MS } from "../editor/timeouts";
-import { openPlayer } from "../player/open";
+import { sharedBrowser } from "#test/editor/browser";
+import { keepFailure, takePicture } from "#test/editor/picture";
+import { WAIT_MS } from "#test/editor/timeouts";
+import { openPlayer } from "./player/open";
 
 export interface Size {
   readonly width: number;
@@ -48,7 +48,7 @@ async function renewed(page: Page, asked: string, size: Size): Promise<Page> {
   return page;
 }
 
-/** Opens a lab with motion off. `asked` is parsed by test/player/page.tsx, for example "lab=paxos&tab=rules". */
+/** Opens a lab with motion off. `asked` is parsed by test/pages/player/page.tsx, for example "lab=paxos&tab=rules". */
 export async function openLab(asked: string, size: Size = { width: 1400, height: 1000 }): Promise<Frame> {
   const found = left;
   left = undefined;

@@ -1,8 +1,8 @@
 // A small guide for the tests of notes and pages, so that none of them depends on a built-in guide's wording.
-import type { NewNote } from "../../src/reading/notes/notes";
-import { GatheredNotes } from "../../src/host/notes/gathered-notes";
-import type { Note } from "../../src/wire/note";
-import { home } from "../stand-in/window";
+import type { NewNote } from "#reading/notes/notes";
+import { GatheredNotes } from "#programs/host/notes/gathered-notes";
+import type { Note } from "#programs/wire/note";
+import { home } from "#test/support/stand-in/window";
 import type { Editor } from "./joined";
 import { type openSession, sessionFrom } from "./session-page";
 

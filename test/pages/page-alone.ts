@@ -1,9 +1,9 @@
 // Opens a page with a fake host. A session's page has the real one: see session-page.ts.
 import { randomUUID } from "node:crypto";
 import type { Browser, Page } from "playwright-core";
-import { renderWebviewDocument, type WebviewDocument } from "../../src/host/platform/webview-html";
-import { type RpcContract, type RpcHandlers, RpcPeer } from "../../src/wire/rpc";
-import { WAIT_MS } from "../editor/timeouts";
+import { renderWebviewDocument, type WebviewDocument } from "#programs/host/platform/webview-html";
+import { type RpcContract, type RpcHandlers, RpcPeer } from "#programs/wire/rpc";
+import { WAIT_MS } from "#test/editor/timeouts";
 import { address, connect, deliver, documents, serialise } from "./webview";
 
 export interface Alone<Calls extends RpcContract> {

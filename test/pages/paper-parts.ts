@@ -2,10 +2,10 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Locator, Page } from "playwright-core";
-import { projectRoot } from "../editor/paths";
-import { island } from "../papers/island";
-import { makePdf } from "../papers/make-pdf";
-import { journal, setPaper } from "../papers/set-paper";
+import { projectRoot } from "#test/editor/paths";
+import { island } from "#test/support/papers/island";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { journal, setPaper } from "#test/support/papers/set-paper";
 
 export const printed = makePdf(setPaper(island, journal), {
   outline: [
@@ -18,7 +18,7 @@ export const printed = makePdf(setPaper(island, journal), {
 });
 
 /** Reads a PDF that was crafted to reproduce one bug. */
-export const made = (name: string): Buffer => readFileSync(join(projectRoot, `test/papers/made/${name}.pdf`));
+export const made = (name: string): Buffer => readFileSync(join(projectRoot, `test/support/papers/made/${name}.pdf`));
 
 export const sheet = (page: Page, number: number) => page.locator(`.pdfViewer .page[data-page-number="${number}"]`);
 export const pageCount = (page: Page): Promise<number> => page.locator(".pdfViewer .page").count();

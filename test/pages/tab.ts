@@ -2,8 +2,8 @@
 import { posix } from "node:path";
 import type { BrowserContext, Page, Request } from "playwright-core";
 import type * as vscode from "vscode";
-import { errorMessage } from "../../src/base/errors";
-import { EventEmitter } from "../stand-in/basics";
+import { errorMessage } from "#base/errors";
+import { EventEmitter } from "#test/support/stand-in/basics";
 import { outsideHost } from "./host-timers";
 import { address, connect, deliver, documents, type Message, savedState, serialise, unfinishedWork } from "./webview";
 

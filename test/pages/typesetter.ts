@@ -1,7 +1,7 @@
 // The page that finds and typesets articles, with the real content security policy and without a host.
 import type { Browser, Page } from "playwright-core";
-import type { Typesetter } from "../../src/host/library/download/articles";
-import { identifyHostContract, identifyPageContract } from "../../src/wire/identify";
+import type { Typesetter } from "#programs/host/library/download/articles";
+import { identifyHostContract, identifyPageContract } from "#programs/wire/identify";
 import { openAlone } from "./page-alone";
 
 export async function openTypesetter(

@@ -1,7 +1,7 @@
 // Finds a quoted passage again, even after the text has been edited. A match is accepted only if enough of the passage
 // and its context agree, and no other match is nearly as good.
 import { findWithGaps } from "./match-with-gaps";
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import { type Candidate, findCandidates } from "./anchor-candidates";
 import { buildQuery, chunkLength, type PassageQuery, scoreMatch, wasInContext } from "./anchor-evidence";
 import { type CompactText, compactText, findIgnoringSpacing } from "./match-ignoring-spacing";

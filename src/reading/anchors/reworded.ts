@@ -1,6 +1,6 @@
 // Follows a passage through a copy edit. When the quotation itself cannot be found, sentences are compared with it by
 // the word stems that they share, weighted by rarity, so that word order and inflection do not matter.
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import { type QuoteMatch, findQuote } from "./anchors";
 import type { SearchableText, TextSpan } from "./searchable-text";
 import type { Quote } from "../model/note";

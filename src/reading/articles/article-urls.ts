@@ -1,5 +1,5 @@
 // Finds the web pages that make up a reading, and its copies.
-import { withoutFragment } from "../../base/text";
+import { withoutFragment } from "#base/text";
 import { listingsOf, pdfUrls } from "../papers/pdf-url";
 import { outlineOf } from "../path/outline";
 import { isArticle } from "../model/reading-kind";

@@ -1,5 +1,5 @@
 // Names the places in a saved article by its headings, because those who read the original have no page numbers.
-import { foldedWords } from "../../base/text";
+import { foldedWords } from "#base/text";
 import type { PaperLine } from "../papers/lines";
 import type { PaperText } from "../papers/paper-text";
 import { findSections, type Section } from "../papers/plan-anchors";

@@ -1,5 +1,5 @@
 // Lists the web pages that make up a reading.
-import { withoutFragment } from "../../base/text";
+import { withoutFragment } from "#base/text";
 
 interface Linked {
   readonly link?: string | undefined;

@@ -1,5 +1,5 @@
 // Works out which of a reading's web pages and pictures the user's saved files are.
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import { safeDecodeUri } from "../model/anchor";
 
 interface SavedArticle {

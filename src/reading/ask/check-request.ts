@@ -1,5 +1,5 @@
 // Keeps a session's own prose, and whatever the gate doubts, out of the requests that a page sends to a model.
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import { shownWords } from "../markdown/inline-model";
 import type { Note } from "../model/note";
 import type { Session } from "../model/session";

@@ -1,6 +1,6 @@
 // Reads a model's commentary, which is untrusted and may be unfinished, and writes it as a remarks file's Markdown.
 // Every word of the model's is escaped, so the only links in that Markdown are the cues and the evidence made here.
-import { ellipsise } from "../../base/text";
+import { ellipsise } from "#base/text";
 import type { TextSpan } from "../anchors/searchable-text";
 import { inertCode, inertLine, inertStart, withoutMarks } from "../model/inert-text";
 import type { PageLabels } from "../papers/page-labels";

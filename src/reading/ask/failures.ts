@@ -1,5 +1,5 @@
 // Why a model gave no usable reply, and what the reader can do about it.
-import { ellipsise, upperFirst, withFullStop } from "../../base/text";
+import { ellipsise, upperFirst, withFullStop } from "#base/text";
 
 export interface Failure {
   readonly message: string;

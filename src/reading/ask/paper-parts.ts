@@ -1,5 +1,5 @@
 // Divides a paper into the parts that one request each can cover. A part ends with a section where it can.
-import { sum } from "../../base/numbers";
+import { sum } from "#base/numbers";
 import { attachAccents } from "../papers/accents";
 import type { TextSpan } from "../anchors/searchable-text";
 import { isBibliographyTitle } from "../papers/headings";

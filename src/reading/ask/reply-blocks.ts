@@ -1,7 +1,7 @@
 // Reads a reply's Markdown as a flat list of blocks, each of which knows the list items that it lies in.
 import type { Token } from "markdown-it";
-import { addToGroup } from "../../base/maps";
-import { lettersAndDigits } from "../../base/text";
+import { addToGroup } from "#base/maps";
+import { lettersAndDigits } from "#base/text";
 import { literalCode } from "../model/inert-text";
 import { isPaperQuotation, withQuotedWords } from "./quoted-words";
 import { formulaOf, type Inline, plain, readInlines, tidied, wordsOf } from "./reply-inlines";

@@ -1,6 +1,6 @@
 // Turns the tokens of one line of a reply into plain text in a few roles.
 import type { Token } from "markdown-it";
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { literalCode, literalText, withoutInvisibles } from "../model/inert-text";
 import type { Dialect } from "./reply-parser";
 

@@ -1,5 +1,5 @@
 // Chooses the simulations in which an answer may direct a run: the paper's, and those of protocols that it builds on.
-import { foldedWords } from "../../base/text";
+import { foldedWords } from "#base/text";
 import type { FoundIdea, IdeaMention } from "../ideas/find-ideas";
 
 export interface SimulationOffer {

@@ -1,6 +1,6 @@
 // Writes a model's remarks on its simulation as a remarks file's Markdown. Every word of the model's is escaped, so the
 // only links are the cues, switches, steps and evidence made here.
-import { collapseWhitespace, ellipsise } from "../../base/text";
+import { collapseWhitespace, ellipsise } from "#base/text";
 import type { TextSpan } from "../anchors/searchable-text";
 import { readLinks } from "../markdown/inline-model";
 import { sliceOf } from "../markdown/spans";

@@ -1,5 +1,5 @@
 // Divides a model's reply about a simulation into its parts. A repair or a review sends only the parts that change.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { labelled } from "./commentary-parts";
 import { replySource } from "./reply-source";
 import type { Received } from "./task";

@@ -1,5 +1,5 @@
 // Tells the reader what was checked of a drafted simulation, and what was not.
-import { formatCount, joinList, upperFirst, withFullStop } from "../../base/text";
+import { formatCount, joinList, upperFirst, withFullStop } from "#base/text";
 import { inertLine } from "../model/inert-text";
 import type { DraftedSimulation, OpenQuestion } from "./simulation-draft";
 

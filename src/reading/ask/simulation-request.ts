@@ -1,6 +1,6 @@
 // The requests for a paper's simulation: to write it, to repair it, and to compare it with the paper. They are built
 // from the paper and the model's own draft alone.
-import { ellipsise } from "../../base/text";
+import { ellipsise } from "#base/text";
 import { markedWords } from "../guide-check/draft-sources";
 import type { DraftFacts, ShownFrame } from "../model/draft-report";
 import { lengthOf, type Stretch, stretchesOf, textOf } from "./paper-parts";

@@ -1,6 +1,6 @@
 // The task of simulating a paper that has a commentary. It takes the recipe's steps one request at a time, and saves
 // nothing until a draft has passed its checks, so no failure on the way can touch the commentary.
-import { upperFirst, withFullStop } from "../../base/text";
+import { upperFirst, withFullStop } from "#base/text";
 import { inertLine } from "../model/inert-text";
 import type { PlacedRun, SimulationAddition } from "../remarks/commentary-simulation";
 import { takesRun } from "../remarks/joined-remarks";

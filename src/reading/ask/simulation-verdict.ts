@@ -1,5 +1,5 @@
 // Prepares a model's draft for its check, and turns the check's report into findings or into a finished simulation.
-import { collapseWhitespace, ellipsise, formatCount, lettersAndDigits } from "../../base/text";
+import { collapseWhitespace, ellipsise, formatCount, lettersAndDigits } from "#base/text";
 import { draftSourceFindings } from "../guide-check/draft-sources";
 import { anchorProblems } from "../guide-check/remark-anchors";
 import { SourcePaper } from "../guide-check/source-paper";

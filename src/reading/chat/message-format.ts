@@ -2,7 +2,7 @@
 // each line has a label or a bullet, because a chat may add lines around a message or drop its blank ones.
 //
 // A group's website is static, so this is how its questions and minutes reach the organiser.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import type { Agenda, NextMeeting } from "../meeting/agenda";
 import type { NewQuestion } from "../meeting/question-files";
 import { carriedOver, type Recap, type RecapTopic } from "../meeting/recap";

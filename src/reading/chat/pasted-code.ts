@@ -1,5 +1,5 @@
 // Sets a message's fenced code aside while its prose is split into questions, and then gives it back to them.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { fenceCode } from "../markdown/code-quotation";
 import type { QuestionText } from "../publishing/public-question";
 

@@ -1,5 +1,5 @@
 // Finds the questions and recaps in pasted text, each with the session that it links to.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { splitAsker } from "../meeting/typed-line";
 import { safeDecodeUri } from "../model/anchor";
 import { type CopiedMessage, splitMessages } from "./copied-chat";

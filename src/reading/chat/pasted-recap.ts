@@ -1,5 +1,5 @@
 // Reads a recap that has been through the chat, and turns it into a session's questions and minutes.
-import { collapseWhitespace, lettersAndDigits } from "../../base/text";
+import { collapseWhitespace, lettersAndDigits } from "#base/text";
 import { escapeMarkdown } from "../markdown/text-as-markdown";
 import { hashText } from "../hash";
 import { mayBeMinutes, type MinutedQuestion, type MinutesChange, type MinutesEntry } from "../minutes/minutes";

@@ -1,6 +1,6 @@
 // Parses and formats the ISO 8601 instants in session files. Nothing here reads the current time.
-import { getOrInsert } from "../../base/maps";
-import { twoDigits } from "../../base/text";
+import { getOrInsert } from "#base/maps";
+import { twoDigits } from "#base/text";
 
 const isoPattern = /^\d{4}-\d{2}-\d{2}T\d{2}:\d{2}(?::\d{2}(?:\.\d+)?)?(?:Z|[+-]\d{2}:\d{2})$/;
 

@@ -1,6 +1,6 @@
 // Converts between text such as "June 16 8:30PM EDT/June 17 8:30AM HKT" and an instant with its zones. Without a time
 // or zone, the result is a date. Anything unusable is explained in a warning.
-import { twoDigits } from "../../base/text";
+import { twoDigits } from "#base/text";
 import { isoListedDate } from "../compat/wordings";
 import { toLocalDateTime, parseDay, instantInZone } from "./instant";
 import { parseInstant, isoInstant, offsetText, zoneOffsetMinutes, utcOffsetOf } from "./instant";

@@ -1,5 +1,5 @@
 // Renders the reader's brief as Markdown.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import type { Public } from "../publishing/privacy";
 import { type ExportedBrief, withItems } from "./export-brief";
 import { escapeRawHtml } from "../markdown/raw-html";

@@ -1,6 +1,6 @@
 // Collects everything that the reader has written about a session's papers, for Notes and its export.
 import { typedFormulas } from "../markdown/quoted-formulas";
-import { formatCount, joinList } from "../../base/text";
+import { formatCount, joinList } from "#base/text";
 import type { ExportedBrief } from "./export-brief";
 import { byPosition, colourOf } from "../notes/annotation-list";
 import { isSummary, isUnresolved, type Note, placeName } from "../model/note";

@@ -1,7 +1,7 @@
 // Exports a session as portable Markdown: front matter, discussion points and figures become headings, numbered items
 // and images respectively. Footnotes and formulas are unchanged, because other programs use the same syntax.
 import type { Token } from "markdown-it";
-import { figureSvg } from "../figures/index";
+import { figureSvg } from "#simulations/figures/index";
 import { lineBreaksIn, readInlines, writeLink } from "../markdown/inline-model";
 import { replaceSpans, sliceOf } from "../markdown/spans";
 import { formatPlainCitation } from "../model/citation";

@@ -1,6 +1,6 @@
 // The choices of notes for an export. It is often passed on, so it includes nothing private or foreign unannounced.
-import { uniqueBy } from "../../base/maps";
-import { formatCount, joinList } from "../../base/text";
+import { uniqueBy } from "#base/maps";
+import { formatCount, joinList } from "#base/text";
 import type { Note } from "../model/note";
 import type { Public } from "../publishing/privacy";
 import { notesWithConsent, omissions, omittedNotes, publicNotes } from "../publishing/public-notes";

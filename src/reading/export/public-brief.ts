@@ -1,6 +1,6 @@
 // The way out for a brief. Its page has left out the private notes, but cannot tell which of the session's texts are
 // private, and has no parser for the gate. Each item goes whole or not at all.
-import { formatCount, lettersAndDigits } from "../../base/text";
+import { formatCount, lettersAndDigits } from "#base/text";
 import type { ExportedBrief } from "./export-brief";
 import { placeInGuide } from "./brief";
 import type { Session } from "../model/session";

@@ -1,6 +1,6 @@
 // Checks a guide against its papers. The editor, the terminal and the MCP server all report this result, after the
 // problems that the parser finds in any session.
-import { formatCount, joinList } from "../../base/text";
+import { formatCount, joinList } from "#base/text";
 import { resolvePaper } from "../papers/resolve-paper";
 import { isPrivateReading } from "../publishing/privacy";
 import type { OwnRemarks } from "../remarks/remarks-problems";

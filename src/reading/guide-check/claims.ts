@@ -1,6 +1,6 @@
 // Compares a passage's references, quotations and numbers with the papers that it is about.
-import { getOrInsert } from "../../base/maps";
-import { collapseWhitespace, ellipsise, joinList, lettersAndDigits } from "../../base/text";
+import { getOrInsert } from "#base/maps";
+import { collapseWhitespace, ellipsise, joinList, lettersAndDigits } from "#base/text";
 import { namesAnotherWork } from "../render/paper-locations-plugin";
 import { parseDestination } from "../model/destination";
 import { findLocationMentions, parsePaperLocation } from "../papers/location";

@@ -1,5 +1,5 @@
 // Compares the words of a drafted simulation and its remarks with the paper. `proofs/check-draft.ts` checks its runs.
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import type { TextSpan } from "../anchors/searchable-text";
 import { readLinks } from "../markdown/inline-model";
 import type { CheckedRule, DraftFacts, DraftFinding } from "../model/draft-report";

@@ -1,6 +1,6 @@
 // Reads the labels of an SVG drawing, and works out where each one is.
 import { Parser } from "htmlparser2";
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { drawingAt } from "../scenes/drawing-steps";
 
 /** In the view box's units, from its top left corner. `y` is the vertical centre. */

@@ -1,5 +1,5 @@
 // Compares the numbers in a guide's drawings, and in its pictures' descriptions, with the paper.
-import { uniqueBy } from "../../base/maps";
+import { uniqueBy } from "#base/maps";
 import { isDrawingPath } from "../scenes/drawing-steps";
 import type { Cue } from "../model/scene";
 import { parseCue } from "../scenes/scene-syntax";

@@ -1,5 +1,5 @@
 // A paper as a guide's source: its text, with the place of each section, caption and page in it.
-import { bisect } from "../../base/binary-search";
+import { bisect } from "#base/binary-search";
 import { findCaptions } from "../papers/captions";
 import { findPaperLocation } from "../papers/find-location";
 import type { PaperLine } from "../papers/lines";

@@ -1,6 +1,6 @@
 // Picks the sentences in which a paper says what it presents, how that works and what it achieves. Nothing is reworded.
-import { memoize } from "../../base/maps";
-import { foldedWords } from "../../base/text";
+import { memoize } from "#base/maps";
+import { foldedWords } from "#base/text";
 import { abstractPagesMax } from "../papers/abstract";
 import { readBody } from "../papers/body";
 import { firstLook, framingSections } from "../papers/first-look";

@@ -1,7 +1,7 @@
 // Finds the ideas that a paper is about or assumes, by matching words in its running text.
-import { addToGroup, getOrInsert, memoize } from "../../base/maps";
-import { sum } from "../../base/numbers";
-import { lettersAndDigits } from "../../base/text";
+import { addToGroup, getOrInsert, memoize } from "#base/maps";
+import { sum } from "#base/numbers";
+import { lettersAndDigits } from "#base/text";
 import { findBibliographies } from "../papers/bibliography";
 import { readBody, type SectionRef } from "../papers/body";
 import { firstLook } from "../papers/first-look";

@@ -1,5 +1,5 @@
 // Splits a paper's running text into sentences, and judges how a sentence uses a name.
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import { readBody } from "../papers/body";
 import { isBibliographyTitle } from "../papers/headings";
 import type { PaperText } from "../papers/paper-text";

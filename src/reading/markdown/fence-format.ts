@@ -1,5 +1,5 @@
 // The fields of the `lab` and `figure` code fences.
-import { figureNames, ownFigureAdvice } from "../figures/names";
+import { figureNames, ownFigureAdvice } from "#simulations/figures/names";
 import { figureViews } from "../model/session";
 import type { Format } from "./yaml/field-spec";
 

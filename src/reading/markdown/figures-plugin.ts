@@ -1,6 +1,6 @@
 // Renders a `figure` fence as a built-in static drawing with its caption, identically in the panel and in exports.
 import type { MarkdownIt } from "markdown-it";
-import { figureSvg } from "../figures/index";
+import { figureSvg } from "#simulations/figures/index";
 import { fenceFields } from "./yaml/fields";
 import type { DrawnFigure } from "../model/scene";
 import { Problems } from "../model/problem";

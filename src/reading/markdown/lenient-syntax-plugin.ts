@@ -1,7 +1,7 @@
 // Syntax that authors expect from GitHub: bare URLs, line breaks, superscripts and subscripts, task lists and
 // callouts. Also converts dashes, without turning an enumeration's "(c)" into a copyright sign.
 import type { MarkdownIt, StateCore, StateInline, Token } from "markdown-it";
-import { upperFirst } from "../../base/text";
+import { upperFirst } from "#base/text";
 
 export function lenientSyntaxPlugin(md: MarkdownIt): void {
   md.set({ linkify: true });

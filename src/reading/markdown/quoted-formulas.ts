@@ -1,5 +1,5 @@
 // Finds the formulas that a reader has typed into a quotation. The paper's own dollar signs are text.
-import { escapeRegExp } from "../../base/text";
+import { escapeRegExp } from "#base/text";
 import type { Citation } from "../model/note";
 
 /** Skips escapes. As in the renderer, "$5 or $6" is no formula. */

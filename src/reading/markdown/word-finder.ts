@@ -1,5 +1,5 @@
 // Finds the terms of a glossary in a text.
-import { allMatches, upperFirst } from "../../base/text";
+import { allMatches, upperFirst } from "#base/text";
 
 export interface TermMatch {
   readonly start: number;

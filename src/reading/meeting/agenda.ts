@@ -1,5 +1,5 @@
 // A meeting's agenda, as the session's header, the meeting view and the website all show it.
-import { memoize, uniqueBy } from "../../base/maps";
+import { memoize, uniqueBy } from "#base/maps";
 import type { Drafted } from "../model/draft-mark";
 import { outlineOf } from "../path/outline";
 import type { QuestionRun, Scene } from "../model/scene";

@@ -1,5 +1,5 @@
 // Finds the simulations of the papers that an unguided paper builds on.
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import { firstLook, mostCited } from "../papers/first-look";
 import { knownPapers } from "../papers/known-papers";
 import type { Agenda } from "./agenda";

@@ -1,5 +1,5 @@
 // Questions from the floor. Whatever is typed during a meeting is minutes, so such a question is only a heading there.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { hashText } from "../hash";
 import type { MinutedQuestion, MinutesChange } from "../minutes/minutes";
 import { floorQuestionId, isFloorQuestionId } from "../model/point-header";

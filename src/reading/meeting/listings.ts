@@ -1,5 +1,5 @@
 // Finds the blocks of code in a saved article, which have no captions to find them by.
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import type { PaperLine } from "../papers/lines";
 import type { PaperText } from "../papers/paper-text";
 import { isInRange, type LineRange } from "../papers/plan-anchors";

@@ -2,7 +2,7 @@
 import { readLinks } from "../markdown/inline-model";
 import { replaceSpans } from "../markdown/spans";
 import { isFromMember, isSharedQuestionId } from "../model/point-header";
-import { uniqueBy } from "../../base/maps";
+import { uniqueBy } from "#base/maps";
 import { unescapeMarkdown } from "../markdown/text-as-markdown";
 import { allBlocks, linesOfBlock, readBlocks, splitIntoLines } from "../markdown/block-model";
 import { mayBeMinutes, type MinutedQuestion, type MinutesEntry } from "../minutes/minutes";

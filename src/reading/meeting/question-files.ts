@@ -1,6 +1,6 @@
 // Members' questions. Each is one discussion point in a file of its own, so that members who work in separate clones
 // never change the same file, and need no shared counter for their ids.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { escapeMarkdown } from "../markdown/text-as-markdown";
 import { publicQuestion } from "../publishing/public-question";
 import { escapeAuthor, pointIdPrefix } from "../model/point-header";

@@ -1,5 +1,5 @@
 // What a meeting concluded, for its last screen, the group's chat and the start of the next meeting.
-import { ellipsise } from "../../base/text";
+import { ellipsise } from "#base/text";
 import type { MinutedQuestion } from "../minutes/minutes";
 import { fixedTopics } from "./stop-topics";
 import { openPrefix } from "./typed-line";

@@ -1,7 +1,7 @@
 // Builds the agenda that a session's page carries as data, with each question's quotation, answer and follow-up.
 import { mayPublish } from "../publishing/audience";
-import { uniqueBy } from "../../base/maps";
-import { collapseWhitespace } from "../../base/text";
+import { uniqueBy } from "#base/maps";
+import { collapseWhitespace } from "#base/text";
 import { unescapeMarkdown } from "../markdown/text-as-markdown";
 import { readBlocks } from "../markdown/block-model";
 import { readInlines, readLinks, withLabelsOnly } from "../markdown/inline-model";

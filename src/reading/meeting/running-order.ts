@@ -1,9 +1,9 @@
 // Turns an agenda and a PDF into the *stops* of a meeting. Each stop has a heading, under which its minutes are filed,
 // and may have a spot in the paper and a run to show.
 import { isFromMember } from "../model/point-header";
-import { uniqueBy } from "../../base/maps";
-import { clamp } from "../../base/numbers";
-import { ellipsise } from "../../base/text";
+import { uniqueBy } from "#base/maps";
+import { clamp } from "#base/numbers";
+import { ellipsise } from "#base/text";
 import { sectionNamedIn } from "../articles/heading-places";
 import { firstLook, type PaperFigure } from "../papers/first-look";
 import { pagesRead } from "../papers/paper-text";

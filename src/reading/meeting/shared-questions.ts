@@ -1,6 +1,6 @@
 // Turns the questions that members have shared as notes into agenda items. A page derives them from the notes that it
 // has, and they are never copied into the session, so a website shows them only if it publishes those notes.
-import { uniqueBy } from "../../base/maps";
+import { uniqueBy } from "#base/maps";
 import { fenceCode } from "../markdown/code-quotation";
 import { type Note, placeName } from "../model/note";
 import { sharedQuestionId } from "../model/point-header";

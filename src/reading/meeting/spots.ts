@@ -1,5 +1,5 @@
 // Finds the area of a page (a *spot*) that shows a figure, a quotation, a section or the abstract.
-import { measureText } from "../../views/draw/text-metrics";
+import { measureText } from "#simulator/views/draw/text-metrics";
 import { headingAbove } from "../articles/heading-places";
 import type { TextSpan } from "../anchors/searchable-text";
 import { readBody } from "../papers/body";

@@ -1,5 +1,5 @@
 // Estimates how long a running order takes, and chooses the stops that a shorter one can do without.
-import { sum } from "../../base/numbers";
+import { sum } from "#base/numbers";
 import type { Talk } from "../path/talk";
 import type { Stop } from "./running-order";
 import { fixedTopics } from "./stop-topics";

@@ -1,6 +1,6 @@
 // Reads and merges the minutes of each question: a subsection of "## Minutes", linked to its discussion point by a
 // comment or by its heading.
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import { unescapeMarkdown } from "../markdown/text-as-markdown";
 import {
   type Block,

@@ -1,5 +1,5 @@
 // Formats a reading as a plain-text citation or a BibTeX entry.
-import { collapseWhitespace, ellipsise, foldText, joinList, upperFirst } from "../../base/text";
+import { collapseWhitespace, ellipsise, foldText, joinList, upperFirst } from "#base/text";
 import type { Reading } from "./session";
 
 /** "Lamport", "Ongaro and Ousterhout" or "Corbett et al.". The list may itself end with "et al.". */

@@ -1,6 +1,6 @@
 // Parses the target of a session's link: a simulation, another part of the season, a file in its folder, or the web.
 // Any other target is not treated as a link.
-import { figureNames, ownFigureAdvice } from "../figures/names";
+import { figureNames, ownFigureAdvice } from "#simulations/figures/names";
 import type { Cue } from "./scene";
 import { anchorFromFragment, safeDecodeUri } from "./anchor";
 import { namesInvention } from "./invention-link";

@@ -1,7 +1,7 @@
 // Writes a model's words as Markdown in which nothing is a link, a picture, a tag or a private mark. Only what would be
 // live is changed, so that a search of the file finds "N=3" or "log[i]". A backslash does that where it can. Tags and
 // private marks are recognised through backslashes and in code, so one of their characters becomes a lookalike.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 
 const fullWidthOffset = 0xfee0;
 /** The gate takes a full-width number sign for a tag that was typed on a Japanese keyboard, so that one is small. */

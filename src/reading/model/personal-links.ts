@@ -1,5 +1,5 @@
 // Links in a reader's own notes that lead out of the season: "[[a paper]]", a relative path, or another application.
-import { foldText, lettersAndDigits } from "../../base/text";
+import { foldText, lettersAndDigits } from "#base/text";
 import { safeDecodeUri } from "./anchor";
 
 type PersonalLink =

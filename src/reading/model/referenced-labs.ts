@@ -1,4 +1,4 @@
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import { labOf } from "./scene";
 import type { Session } from "./session";
 

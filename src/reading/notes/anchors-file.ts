@@ -2,8 +2,8 @@
 // the W3C annotation model. Unknown fields are preserved. Each anchor is one line, so that Git merges them whole.
 // A deleted note leaves a tombstone in place of its anchor, so that a merge does not bring it back. Anchors and
 // tombstones count how often their note has been restored, so that a tombstone from before a restoration is ignored.
-import { isObject, type JsonObject, parseJson, stringOrEmpty } from "../../base/json";
-import { memoize } from "../../base/maps";
+import { isObject, type JsonObject, parseJson, stringOrEmpty } from "#base/json";
+import { memoize } from "#base/maps";
 import { findMergeConflicts, keepFirstSides, keepSecondSides } from "../markdown/conflict";
 import { annotationMotivations, kindForMotivation } from "./motivations";
 import {

@@ -1,5 +1,5 @@
 // Orders and filters the notes on one paper, for the list beside its pages.
-import { lettersAndDigits, matchesWords } from "../../base/text";
+import { lettersAndDigits, matchesWords } from "#base/text";
 import { type HighlightColour, isSummary, type Note } from "../model/note";
 
 const pages = new Intl.Collator("en", { numeric: true });

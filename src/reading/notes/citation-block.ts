@@ -2,7 +2,7 @@
 // or "— [Lamport 1998, p. 7](…/paper?id=lamport98&…)". A link to an article gives a heading, and only its URL the page.
 // Formatters may join the attribution to the quotation, and users may type directly below it. If it names a known
 // reading, the text before it is the quotation and the text after it belongs to the note's body.
-import { allMatches, collapseWhitespace } from "../../base/text";
+import { allMatches, collapseWhitespace } from "#base/text";
 import { safeDecodeUri } from "../model/anchor";
 import { fenceCode, unfenceCode } from "../markdown/code-quotation";
 import { typedFormulas } from "../markdown/quoted-formulas";

@@ -1,5 +1,5 @@
 // Edits a parsed notes file, preserving every byte outside the change.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { hasPrivateTag } from "../publishing/privacy";
 import { blockQuoteLines, formatCitationBlock, toBlockQuote } from "./citation-block";
 import type { Citation, Note, NoteContent } from "../model/note";

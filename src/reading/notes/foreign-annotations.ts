@@ -1,8 +1,8 @@
 // Converts annotations from other programs to the W3C model, preserving comments, tags, colours and pages. Reads
 // Hypothesis (export and API, h.readthedocs.io), Zotero (its own list and API items) and Readium annotation sets
 // (github.com/readium/annotations).
-import { upperFirst } from "../../base/text";
-import { isObject, type JsonObject, stringOrEmpty } from "../../base/json";
+import { upperFirst } from "#base/text";
+import { isObject, type JsonObject, stringOrEmpty } from "#base/json";
 
 /** Returns a file's annotations in the W3C model; undefined if the format is not recognised. */
 export function toW3cAnnotations(json: unknown): readonly unknown[] | undefined {

@@ -1,8 +1,8 @@
 // The paper's details at the top of a notes file, as the YAML properties that Obsidian and Foam read. A value that the
 // user has changed or deleted stays as they left it. A value that was only written in another style is still ours.
 import { parseDocument } from "yaml";
-import { isObject, type JsonObject } from "../../base/json";
-import { collapseWhitespace } from "../../base/text";
+import { isObject, type JsonObject } from "#base/json";
+import { collapseWhitespace } from "#base/text";
 import { findFrontMatter } from "../markdown/front-matter";
 import { linesOfField, replaceLines } from "../session/edit-front-matter";
 import type { Reading } from "../model/session";

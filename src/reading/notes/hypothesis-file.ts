@@ -1,6 +1,6 @@
 // Exports notes in the format that Hypothesis imports. There is one file per document, because the import attaches a
 // whole file to the open document. A note goes with its paper where possible, since the guide has no URL.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import type { Public } from "../publishing/privacy";
 import { type Note, placeName } from "../model/note";
 import { tagsOf } from "../markdown/notes-tags";

@@ -1,6 +1,6 @@
 // Merges the notes of a conflict copy with the original's, by id. Their common ancestor is unknown, so no text is
 // dropped, except for a note that one side has deleted and the other has not changed.
-import { collapseWhitespace, foldedWords } from "../../base/text";
+import { collapseWhitespace, foldedWords } from "#base/text";
 import { hashText } from "../hash";
 import { readBlocks, splitIntoLines } from "../markdown/block-model";
 import { outsideComments } from "../publishing/comments";

@@ -1,6 +1,6 @@
 // Notes that were cut out of their file and pasted into another, as Obsidian's Note composer does. Their anchors stay
 // behind, and so may a link to the other file.
-import { isObject } from "../../base/json";
+import { isObject } from "#base/json";
 import { anchoredNoteIds, type AnchorsFile } from "./anchors-file";
 import { type NotesFile, rawTextOf, splitLines } from "./notes-file";
 

@@ -1,6 +1,6 @@
 // Tells a member's notes file from its conflict copies, and applies what the copies add without a merge: privacy and
 // missing anchors. The editor and the website both follow these rules.
-import { stringOrEmpty } from "../../base/json";
+import { stringOrEmpty } from "#base/json";
 import { isConflictCopy, isMarkedAsCopyOf, isNamedAsCopyOf } from "../conflict-copies";
 import { isPrivateNote } from "../publishing/privacy";
 import { isPrivateFile } from "../publishing/private-files";

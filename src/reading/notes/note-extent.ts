@@ -1,6 +1,6 @@
 // Where a note ends: at a heading, a rule or a definition, or with the list item or callout that holds it. All
 // functions take lines without their endings.
-import { indentOf, lettersAndDigits } from "../../base/text";
+import { indentOf, lettersAndDigits } from "#base/text";
 import { hashText } from "../hash";
 import { type Block, readBlocks, readIntendedBlocks } from "../markdown/block-model";
 import { outsideComments } from "../publishing/comments";

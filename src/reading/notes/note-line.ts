@@ -1,7 +1,7 @@
 // The label that starts a note in a notes file, and ends in its id. It is a paragraph, "**Highlight** on p. 7 ^n-a", or
 // a task, "- [ ] **Question** on p. 7 ^n-b", so that the file's outline is the reader's own. It may also be a heading,
 // or any line that the user has made of these, perhaps in a list or a callout.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 
 const kindWords = "Note|Highlight|Question|To-?do";
 const headingPattern = /^#{1,6}[ \t]+(.*?)[ \t]*\^(n-[\w-]+)[ \t]*$/s;

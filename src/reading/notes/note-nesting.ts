@@ -1,5 +1,5 @@
 // Notes that are list items, and what the reader has nested in them: other notes, and lines of their own between those.
-import { indentOf } from "../../base/text";
+import { indentOf } from "#base/text";
 import { commentMarks } from "../markdown/comments-plugin";
 import { hasPrivateTag } from "../publishing/privacy";
 import { trimBlankLines } from "./note-body";

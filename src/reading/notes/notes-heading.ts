@@ -1,7 +1,7 @@
 // Reads and writes a note's heading, which gives its kind, its state and a link to its target: "[ ] Question on a
 // passage in [Conclusion](#conclusion)". Users may write shorter forms, such as "[x] To-do on s2.log.1". A note on a
 // paper gives its page or section instead, and any note may end in its colour: "Highlight on p. 7 (green)".
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import {
   type HighlightColour,
   highlightColours,

@@ -1,6 +1,6 @@
 // Reads a session's notes from their two files, and computes the files' new contents for each change. The Markdown
 // alone defines the notes; the anchors add exact positions and timestamps.
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import { upgradeAnchor } from "./compat/note-upgrades";
 import { findMergeConflicts } from "../markdown/conflict";
 import { withLabelsOnly } from "../markdown/inline-model";

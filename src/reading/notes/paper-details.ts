@@ -1,7 +1,7 @@
 // Makes a notes file readable without the extension: the paper's details go into its front matter, each quotation's
 // page becomes a link, and notes give their page and colour. Only lines that we wrote, and that the user has left
 // alone, are changed. The anchors file records those lines.
-import { isObject, stringOrEmpty } from "../../base/json";
+import { isObject, stringOrEmpty } from "#base/json";
 import { upgradeTitle } from "./compat/note-upgrades";
 import type { Session } from "../model/session";
 import { parseAnchorsFile, serializeAnchorsFile } from "./anchors-file";
@@ -15,7 +15,7 @@ import { withPageAndColour } from "./notes-heading";
 import { linkLabel, paperLink } from "./paper-link";
 import { sourceName } from "../model/citation";
 import { copiedTags } from "./paper-tags";
-import { uniqueBy } from "../../base/maps";
+import { uniqueBy } from "#base/maps";
 import { mainReadings } from "../path/steps";
 import { publicSession } from "../publishing/privacy";
 import { asRecordedPapers, isStillListed, type RecordedPaper, recordedPapers } from "./recorded-papers";

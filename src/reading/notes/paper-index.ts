@@ -1,7 +1,7 @@
 // The format of papers.json, the index of the user's own PDFs beside a season's notes. Unknown fields are preserved.
-import { isObject, type JsonObject, parseJson, stringOrEmpty } from "../../base/json";
-import { uniqueBy } from "../../base/maps";
-import { collapseWhitespace } from "../../base/text";
+import { isObject, type JsonObject, parseJson, stringOrEmpty } from "#base/json";
+import { uniqueBy } from "#base/maps";
+import { collapseWhitespace } from "#base/text";
 import type { Publication } from "../papers/publication";
 import { hashText } from "../hash";
 

@@ -1,5 +1,5 @@
 // The link that ends a quotation from a paper, in a notes file and on the clipboard: "[Lamport 1998, p. 7](…)".
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { sourceName } from "../model/citation";
 import type { Reading } from "../model/session";
 import { toBlockQuote } from "./citation-block";

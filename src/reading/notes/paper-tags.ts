@@ -1,7 +1,7 @@
 // A paper's tags are in two places: the library's index, since a paper may have no notes, and the front matter of its
 // notes file. The anchors file records those that were copied from the first to the second, so that either may change.
-import { stringOrEmpty } from "../../base/json";
-import { memoize, uniqueBy } from "../../base/maps";
+import { stringOrEmpty } from "#base/json";
+import { memoize, uniqueBy } from "#base/maps";
 import { type AnchorsFile, parseAnchorsFile } from "./anchors-file";
 import { tagsInProperties } from "./front-matter";
 import type { NoteFileContents } from "./notes";

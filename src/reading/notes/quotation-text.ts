@@ -1,5 +1,5 @@
 // Converts between the words of a quotation and the Markdown that shows them.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { dollarFormulasIn, mapAroundFormulas } from "../markdown/quoted-formulas";
 import { escapeMarkdown, unescapeMarkdown } from "../markdown/text-as-markdown";
 

@@ -1,8 +1,8 @@
 // Reads and edits the summary: everything in a notes file besides its front matter, its title, its notes and their
 // heading. The summary may lie in several stretches, between which there are notes. An edit leaves each section in its
 // stretch.
-import { getOrInsert } from "../../base/maps";
-import { collapseWhitespace, foldedWords } from "../../base/text";
+import { getOrInsert } from "#base/maps";
+import { collapseWhitespace, foldedWords } from "#base/text";
 import { readIntendedBlocks } from "../markdown/block-model";
 import { outsideComments, withoutComments } from "../publishing/comments";
 import { frontMatterIn } from "./front-matter";

@@ -1,7 +1,7 @@
 // Small illustrations for the cards of the six sessions. A simulation's poster is illegible at that size.
-import { marksToHtml } from "../../views/draw/svg-file";
-import { type Hue, mix, pale } from "../../views/draw/colours";
-import { circle, type Marks, path, rect, text } from "../../views/draw/marks";
+import { marksToHtml } from "#simulator/views/draw/svg-file";
+import { type Hue, mix, pale } from "#simulator/views/draw/colours";
+import { circle, type Marks, path, rect, text } from "#simulator/views/draw/marks";
 
 const size = { width: 160, height: 120 } as const;
 

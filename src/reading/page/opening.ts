@@ -1,5 +1,5 @@
 // The parts that "Start here" and a website's home page share: words beside a live scene, and a shelf of sessions.
-import { plural, spellNumber } from "../../base/text";
+import { plural, spellNumber } from "#base/text";
 import { escapeHtml, escapeProse, htmlAttributes } from "../markdown/escape";
 import type { Casts, GuideScenes, Scene } from "../model/scene";
 

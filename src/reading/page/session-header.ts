@@ -1,5 +1,5 @@
 // Renders the header of a session's page: its title, papers, meeting and agenda. What depends on the reader goes into
-// slots (see src/prerendered). The page script reads the path and the agenda from attributes.
+// slots (see src/programs/prerendered). The page script reads the path and the agenda from attributes.
 import { escapeHtml, escapeProse, htmlAttributes } from "../markdown/escape";
 import { linkAttributes } from "../render/link-attributes";
 import type { UrlFor } from "../render/markdown-context";

@@ -1,5 +1,5 @@
 // The "Start here" page: one session to begin or resume, whatever else is in progress, and other ways to get started.
-import { formatCount } from "../../base/text";
+import { formatCount } from "#base/text";
 import { escapeHtml, escapeProse, htmlAttributes } from "../markdown/escape";
 import { type IconName, renderIcon } from "./icons";
 import { renderAction, renderInvitation, renderOpening, renderShelf, type Shelf, type StagedScene } from "./opening";

@@ -1,5 +1,5 @@
 // Older TeX fonts print an accent as a character of its own before the letter, so "Hölzle" is extracted as "H¨olzle".
-import { escapeRegExp } from "../../base/text";
+import { escapeRegExp } from "#base/text";
 
 const combiningMarks: Readonly<Record<string, string>> = {
   "¨": "\u0308",

@@ -1,5 +1,5 @@
 // Finds the acronyms that a paper spells out, as in "read capacity units (RCUs)" or "VDL or the Volume Durable LSN".
-import { memoize, uniqueBy } from "../../base/maps";
+import { memoize, uniqueBy } from "#base/maps";
 import { readBody } from "./body";
 import type { PaperText } from "./paper-text";
 

@@ -1,6 +1,6 @@
 // Reads bibliography entries, by their citation key or at the destination of a link. A file may hold several
 // bibliographies, such as the paper's and that of its errata, and each numbers its entries from 1.
-import { addToGroup, memoize } from "../../base/maps";
+import { addToGroup, memoize } from "#base/maps";
 import { appendEntryLine, authorAndYear } from "./cited-entry";
 import { findFloats } from "./floats";
 import { isNextLine, type PaperLine } from "./lines";

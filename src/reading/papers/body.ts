@@ -1,5 +1,5 @@
 // Separates a paper's running text from its headings, figures, footnotes and bibliography.
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import { findBibliographies } from "./bibliography";
 import { findFloats } from "./floats";
 import { findFooterLines, findFootnotes } from "./footnotes";

@@ -1,7 +1,7 @@
 // Many blogs start a section with a short paragraph in bold instead of a heading. These are recognised in the saved
 // copy and not while it is made, so that copies which readers already have get their sections too.
-import { addToGroup } from "../../base/maps";
-import { sum } from "../../base/numbers";
+import { addToGroup } from "#base/maps";
+import { sum } from "#base/numbers";
 import { articlePage } from "./article-page";
 import { isNextLine, joinLines, type PaperLine } from "./lines";
 import type { TextPiece } from "./text-piece";

@@ -1,7 +1,7 @@
 // A book's outline as a flat, numbered list, from its bookmarks or from its printed headings. A wrong number would open
 // the wrong chapter without a word, so an entry is left unnumbered when in doubt.
-import { uniqueBy } from "../../base/maps";
-import { lettersAndDigits } from "../../base/text";
+import { uniqueBy } from "#base/maps";
+import { lettersAndDigits } from "#base/text";
 import { findHeadings } from "./headings";
 import { dominantTextStyle, joinLines, linesByPage, type PaperLine } from "./lines";
 import { arabicNumber, chapterWordPattern, isSection, numberPattern } from "./section-ranges";

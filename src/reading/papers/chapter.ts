@@ -1,6 +1,6 @@
 // Recognises a reading that is a chapter of a book, by its title. The chapters of one book share its PDF, whereas each
 // has its own notes and progress.
-import { foldedWords } from "../../base/text";
+import { foldedWords } from "#base/text";
 import type { Reading } from "../model/session";
 import {
   chapterWordPattern,

@@ -1,5 +1,5 @@
 // Works out what a bibliography entry refers to: its title, its link, and whether it is one of the known papers.
-import { foldText } from "../../base/text";
+import { foldText } from "#base/text";
 import type { Reading } from "../model/session";
 import { joinLines, type PaperLine } from "./lines";
 import type { PdfLink } from "./paper-text";

@@ -1,5 +1,5 @@
 // Finds, among a paper's references, the papers that have a guide.
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import type { Reading } from "../model/session";
 import { citesPaper } from "./cited-entry";
 import type { CitedWork } from "./first-look";

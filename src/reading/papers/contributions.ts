@@ -1,5 +1,5 @@
 // Quotes the authors' own statement of their contributions. Nothing is inferred for a paper that makes none.
-import { spellNumber } from "../../base/text";
+import { spellNumber } from "#base/text";
 import { leadingSentences, listMarker, type Paragraph, sentencesOf } from "./prose";
 
 const itemLengthMax = 420;

@@ -1,6 +1,6 @@
 // Finds the words that cite an equation or a statement. The PDF's own link decides which one is meant, if there is one.
-import { addToGroup } from "../../base/maps";
-import { escapeRegExp } from "../../base/text";
+import { addToGroup } from "#base/maps";
+import { escapeRegExp } from "#base/text";
 import type { TextSpan } from "../anchors/searchable-text";
 import { equationNumber, findEquations } from "./equations";
 import type { Excerpt } from "./excerpt";

@@ -1,5 +1,5 @@
 // Finds a reading's chapters in a book's outline. Each runs from its heading to the next that is not part of it.
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import { type BookEntry, headingNumber, isDivider, namedNumber, nameKey } from "./book-outline";
 import type { Chapter, NumberRange } from "./chapter";
 import type { PaperLine } from "./lines";

@@ -1,6 +1,6 @@
 // Resolves a reference such as "§2.3" in one PDF: through its embedded outline if possible, otherwise through its
 // printed headings, captions and page numbers.
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import { findCaptions } from "./captions";
 import { headingCandidates, findHeadings, possibleSectionNumbers, sectionsSkipped } from "./headings";
 import { isNextLine, type PaperLine } from "./lines";

@@ -1,6 +1,6 @@
 // Finds a phrase in a paper as it would be copied: across lines, columns and pages, and around figures.
-import { memoize } from "../../base/maps";
-import { escapeRegExp } from "../../base/text";
+import { memoize } from "#base/maps";
+import { escapeRegExp } from "#base/text";
 import type { TextSpan } from "../anchors/searchable-text";
 import { findWithDetachedAccents } from "./accents";
 import type { Formulas } from "./formulas";

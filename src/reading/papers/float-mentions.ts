@@ -1,5 +1,5 @@
 // Finds where a paper's running text refers to its figures and tables.
-import { addToGroup, memoize } from "../../base/maps";
+import { addToGroup, memoize } from "#base/maps";
 import { readBody } from "./body";
 import type { PaperText } from "./paper-text";
 import { floatsCitedIn } from "./reference";

@@ -1,5 +1,5 @@
 // Finds a quoted passage in a PDF that may be another version of its paper, and says whether its words have changed.
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import { type CompactText, compactText, stripSpacing } from "../anchors/match-ignoring-spacing";
 import type { Quote } from "../model/note";
 import { findQuoteOrRewording } from "../anchors/reworded";

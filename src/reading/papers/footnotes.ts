@@ -1,5 +1,5 @@
 // Finds what is printed under a column's running text: footnotes, the licence, and the rest of a running footer.
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import { findBibliographies } from "./bibliography";
 import { findFloats } from "./floats";
 import { isNextLine, linesByPage, type PaperLine } from "./lines";

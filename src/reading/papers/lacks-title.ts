@@ -1,6 +1,6 @@
 // Guesses whether a PDF is a different paper from the one that was asked for.
 import search from "approx-string-match";
-import { foldedWords } from "../../base/text";
+import { foldedWords } from "#base/text";
 import { splitWords } from "../words";
 import type { PaperText } from "./paper-text";
 

@@ -1,7 +1,7 @@
 // Finds where a downloaded page leads: to its paper's PDF or, if it only forwards the browser, to another page. No page
 // imports this module, because it loads the HTML parser.
 import { DomUtils, parseDocument } from "htmlparser2";
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 
 export type HtmlPage = ReturnType<typeof parseDocument>;
 type HtmlElement = ReturnType<typeof DomUtils.findAll>[number];

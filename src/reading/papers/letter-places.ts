@@ -1,5 +1,5 @@
 // Finds where each letter of a text piece is printed. A PDF's text gives only the width of the whole piece.
-import { sum } from "../../base/numbers";
+import { sum } from "#base/numbers";
 import type { TextPiece } from "./text-piece";
 
 /** The width of each of a font's glyphs in ems, by the text that it stands for. */

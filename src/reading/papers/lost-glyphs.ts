@@ -1,6 +1,6 @@
 // Some PDFs do not say which characters their glyphs stand for. A ligature is then extracted as a gap, as in
 // "e cient", and some of ACM's PDFs yield accented letters for quotation marks and dashes.
-import { escapeRegExp } from "../../base/text";
+import { escapeRegExp } from "#base/text";
 
 /**
  * The starts of common words that have a ligature. A full stop marks the end of a word, where the remaining letters

@@ -1,5 +1,5 @@
 // Finds the paper with a guide that a reading may be. Nothing follows from such a match until the user confirms it.
-import { foldedWords } from "../../base/text";
+import { foldedWords } from "#base/text";
 import { editDistance } from "../closest-match";
 import type { KnownPaper } from "./known-paper";
 import { knownPapers } from "./known-papers";

@@ -1,5 +1,5 @@
 // A paper's sections and appendices, by which the contents, the toolbar and the notes all name a place.
-import { memoize, uniqueBy } from "../../base/maps";
+import { memoize, uniqueBy } from "#base/maps";
 import { findAppendices } from "./headings";
 import type { PaperLine } from "./lines";
 import { findSections, type Section } from "./plan-anchors";

@@ -1,5 +1,5 @@
 // Gathers what `placeInserts` needs to know about a page: where its paragraphs end, and which line cites each insert.
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import { readBody } from "./body";
 import { cropFloat } from "./crop";
 import { areTwins, findFloats, type PaperFloat } from "./floats";

@@ -1,5 +1,5 @@
 // Measures a paper's type area and columns, and tells its running text from the text within figures and tables.
-import { addToGroup, memoize } from "../../base/maps";
+import { addToGroup, memoize } from "#base/maps";
 import { dominantTextStyle, isNextLine, linesByPage, type PaperLine } from "./lines";
 
 export interface PageLayout {

@@ -1,5 +1,5 @@
 // Makes a session for a single paper: a draft file for a group, or an undated one for a standalone PDF.
-import { collapseWhitespace, foldText } from "../../base/text";
+import { collapseWhitespace, foldText } from "#base/text";
 import { escapeMarkdown } from "../markdown/text-as-markdown";
 import type { Reading, Session } from "../model/session";
 import type { Publication } from "./publication";

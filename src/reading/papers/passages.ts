@@ -1,7 +1,7 @@
 // Maps between quotations and spans of a paper's text. A figure, a footnote or a publisher's stamp may interrupt a
 // sentence, and a passage that runs around it omits its words.
-import { getOrInsert } from "../../base/maps";
-import { collapseWhitespace } from "../../base/text";
+import { getOrInsert } from "#base/maps";
+import { collapseWhitespace } from "#base/text";
 import { quoteOf } from "../anchors/anchors";
 import { type SearchableText, searchableText, type TextSpan, expandToWords } from "../anchors/searchable-text";
 import { findIgnoringSpacing, type CompactText, compactText } from "../anchors/match-ignoring-spacing";

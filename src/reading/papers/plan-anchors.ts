@@ -1,9 +1,9 @@
 // Anchors the steps of a reading plan in one edition of a paper. Editions differ in their pages and often in their
 // section numbers, so a step is matched by title. A step that cannot be matched gets no position rather than a guess.
-import { memoize } from "../../base/maps";
-import { sum } from "../../base/numbers";
+import { memoize } from "#base/maps";
+import { sum } from "#base/numbers";
 import type { PdfBox } from "../model/pdf-box";
-import { foldText, lettersAndDigits } from "../../base/text";
+import { foldText, lettersAndDigits } from "#base/text";
 import { findHeadings, headingCandidates, isBibliographyTitle, type PaperHeading, withoutNumber } from "./headings";
 import { dominantTextStyle, isNextLine, type PaperLine } from "./lines";
 import { canonicalSectionNumber } from "./numerals";

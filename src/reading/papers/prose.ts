@@ -1,5 +1,5 @@
 // Reassembles a paper's lines into paragraphs and sentences that can be quoted.
-import { bisect } from "../../base/binary-search";
+import { bisect } from "#base/binary-search";
 import { isNextLine, type PaperLine } from "./lines";
 
 export interface Paragraph {

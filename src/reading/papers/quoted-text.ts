@@ -1,8 +1,8 @@
 // Writes a passage on one line without changing its meaning. Simple scripts stay text. A displayed formula, or one with
 // stacked parts, is replaced by a mark. A passage with any mathematics is kept as a picture too, because a misread
 // symbol cannot be detected.
-import { memoize } from "../../base/maps";
-import { collapseWhitespace } from "../../base/text";
+import { memoize } from "#base/maps";
+import { collapseWhitespace } from "#base/text";
 import type { TextSpan } from "../anchors/searchable-text";
 import { quotationMarks } from "../model/note";
 import { attachAccents } from "./accents";

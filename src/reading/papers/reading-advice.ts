@@ -1,5 +1,5 @@
 // Separates a paper's name from the advice that a schedule writes around it, as in "Read Raft, to the end of §5".
-import { foldedWords } from "../../base/text";
+import { foldedWords } from "#base/text";
 
 const verb = /^(?:(?:re)?read(?:ing)?|skim|discuss(?:ing|ion)?|review|revisit|finish|continue|start|study|present)$/;
 const unit = /^(?:sections?|sec[st]?|pages?|pp?|pgs?|parts?|figures?|half)$/;

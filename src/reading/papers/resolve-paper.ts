@@ -1,7 +1,7 @@
 // Decides which paper a reading is. Readers' work is stored under its id, so new rules for that need a migration,
 // whereas those that find its guide may improve. A doubtful match only suggests a simulation.
-import { foldedWords } from "../../base/text";
-import { getOrInsert, memoize } from "../../base/maps";
+import { foldedWords } from "#base/text";
+import { getOrInsert, memoize } from "#base/maps";
 import { placeholderTitle } from "../compat/wordings";
 import type { Reading } from "../model/session";
 import { areDifferentChapters, chapterLabel, chapterOf } from "./chapter";

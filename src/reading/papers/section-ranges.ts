@@ -1,5 +1,5 @@
 // Parses and formats lists of chapters and sections, such as "2 and 5", "4 - 5" and "5.1–5.4".
-import { joinList } from "../../base/text";
+import { joinList } from "#base/text";
 import { numeralValue, romanPattern } from "./numerals";
 
 /** Both ends are inclusive, and each is a chapter ("5") or a section ("5.1"). */

@@ -1,6 +1,6 @@
 // Finds the sentence that holds a phrase. It never guesses: a phrase that is missing or ambiguous has no sentence.
-import { bisect } from "../../base/binary-search";
-import { escapeRegExp } from "../../base/text";
+import { bisect } from "#base/binary-search";
+import { escapeRegExp } from "#base/text";
 import { QuotationFinder } from "./quotations";
 import type { TextSpan } from "../anchors/searchable-text";
 import { isNextLine, type PaperLine } from "./lines";

@@ -1,6 +1,6 @@
 // Finds the headers and page numbers that a publisher has stamped on finished pages. They come last in the page's
 // content, wherever they are printed, and run on from its text, so `findMarginPieces` cannot tell them apart.
-import { addToGroup, memoize } from "../../base/maps";
+import { addToGroup, memoize } from "#base/maps";
 import { linesByPage, type PaperLine } from "./lines";
 
 /** How many lines at the top and the bottom of a page may be stamps, and on how many pages one must recur. */

@@ -1,6 +1,6 @@
 // Finds the numbered theorems, lemmas, definitions and the like that a paper states.
-import { memoize } from "../../base/maps";
-import { upperFirst } from "../../base/text";
+import { memoize } from "#base/maps";
+import { upperFirst } from "#base/text";
 import { baselineOf, type Excerpt, piecesOfLine, printOf, startsColumn } from "./excerpt";
 import { linesInFloats } from "./floats";
 import { findFooterLines, findFootnotes } from "./footnotes";

@@ -1,5 +1,5 @@
 // Derives a reading plan for a paper that has no guide, from the titles and lengths of its sections alone.
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import type { PlanStep, ReadingDepth } from "../model/session";
 import { findFloats } from "./floats";
 import { isBibliographyTitle } from "./headings";

@@ -1,6 +1,6 @@
 // What the glyphs of TeX's fonts stand for. Many PDFs do not say, or say it wrongly, so that "≠" is extracted as "=" or
 // "6=", and "∞" as "1". The glyph's name, or its code in a known font, still tells.
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 
 /** Stands for a symbol that could not be read. */
 export const unknownSymbol = "\ufffd";

@@ -1,5 +1,5 @@
 // Finds the edges of the column in which a line stands. Facing pages may have different margins.
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import { linesByPage, type PaperLine } from "./lines";
 import { hasBodySize, layoutOf, type PageLayout } from "./page-layout";
 

@@ -2,7 +2,7 @@
 //
 // The host or the publisher renders every possible step, and the reader's choices select among them. Steps have stable
 // ids, to which ticks and answers refer.
-import { uniqueBy } from "../../base/maps";
+import { uniqueBy } from "#base/maps";
 import { escapeHtml } from "../markdown/escape";
 import { isPlanHead, isTopicPlan, renderReadSteps, withTopics } from "./derived-plans";
 import type { Alternative, CheckStep, FullPath, Path, PathReading, PathStep } from "./path";

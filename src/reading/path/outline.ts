@@ -1,5 +1,5 @@
 // A session's path without its texts, for the sidebar and for commands.
-import { getOrInsert } from "../../base/maps";
+import { getOrInsert } from "#base/maps";
 import type { Session } from "../model/session";
 import { composePage, type ReaderRecord } from "./compose-page";
 import { fullPath } from "./full-path";

@@ -1,6 +1,6 @@
 // Flags the parts of a path that the session's public version lacks, so that their author's page can shade them.
-import { memoize } from "../../base/maps";
-import { lettersAndDigits } from "../../base/text";
+import { memoize } from "#base/maps";
+import { lettersAndDigits } from "#base/text";
 import type { Note } from "../model/note";
 import { hasPrivateTag, isPrivateReading, privatePoints, withoutPrivateTags } from "../publishing/privacy";
 import { withoutComments } from "../publishing/comments";

@@ -1,5 +1,5 @@
 // The reader's progress along a session's guided path, measured by the planned minutes of the unfinished steps.
-import { sum } from "../../base/numbers";
+import { sum } from "#base/numbers";
 import type { StepOutline } from "./path";
 import { type DerivedPlans, discussStep, guideStep, isInGuide, readyStep } from "./steps";
 import type { Talk } from "./talk";

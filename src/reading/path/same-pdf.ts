@@ -1,10 +1,10 @@
 // Readings of one PDF are one paper whatever their titles, unless they are different parts of it. A PDF may have been
 // attached by mistake, so this only decides what is shown together. Work is still stored under `resolvePaper`'s id.
-import { foldedWords } from "../../base/text";
+import { foldedWords } from "#base/text";
 import type { Reading, Season, Session } from "../model/session";
 import { chapterLabel, chapterOf } from "../papers/chapter";
 import { isSamePaper, resolvePaper } from "../papers/resolve-paper";
-import { addToGroup, memoize } from "../../base/maps";
+import { addToGroup, memoize } from "#base/maps";
 import { pathReadings } from "./steps";
 
 type Titled = Pick<Reading, "title" | "kind" | "pages" | "sameAs" | "link" | "pdf">;

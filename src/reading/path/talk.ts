@@ -10,7 +10,7 @@
 //
 // An entry only refers to its note or remark, so it never outlives a deletion or a private mark with a copy of the
 // text. Entries are not removed, because merging two computers' records would bring them back.
-import type { JsonObject } from "../../base/json";
+import type { JsonObject } from "#base/json";
 import { hashText } from "../hash";
 
 export interface TalkEntry {

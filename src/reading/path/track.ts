@@ -1,6 +1,6 @@
 // The path as the reader moves along it. The guide is one step, and so is a reading without its PDF. The steps that
 // these stand for keep their ids, so that progress is the same with and without the paper.
-import { sum } from "../../base/numbers";
+import { sum } from "#base/numbers";
 import type { Path, PathStep } from "./path";
 import type { PathProgress } from "./progress";
 import { guideStep } from "./steps";

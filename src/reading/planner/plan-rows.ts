@@ -1,5 +1,5 @@
 // Writes a plan as rows that can be pasted into a spreadsheet, and from there back into the planner.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { joinLocation } from "../publishing/location";
 import type { Public } from "../publishing/privacy";
 import { splitNotes } from "./notes";

@@ -1,6 +1,6 @@
 // A season as the planner shows and edits it. Days are ISO dates and times are "18:00", both in the plan's time zone.
 // An unknown day or time, like any other unset text, is empty.
-import { addToGroup } from "../../base/maps";
+import { addToGroup } from "#base/maps";
 import { isPostUrl } from "../articles/post-url";
 import { resolvePaper } from "../papers/resolve-paper";
 import { addDays } from "../dates/instant";

@@ -1,6 +1,6 @@
 // Says what saving a plan would change, and what prevents it.
-import { uniqueBy } from "../../base/maps";
-import { joinList, plural, spellNumber, upperFirst } from "../../base/text";
+import { uniqueBy } from "#base/maps";
+import { joinList, plural, spellNumber, upperFirst } from "#base/text";
 import { parseDay } from "../dates/instant";
 import { bookKey, chapterOf } from "../papers/chapter";
 import { isAskAddress, isSiteAddress } from "../session/site-settings";

@@ -1,6 +1,6 @@
 // Recognises calls, because anyone who finds a call's address, number or passcode on a website could join it.
 import { decodeHTML } from "entities";
-import { escapeRegExp } from "../../base/text";
+import { escapeRegExp } from "#base/text";
 import { anyUrl, credentialLabel, type Location, withheldText, withoutMaps } from "./location";
 
 /** The join URLs of common services. Other services are recognised once a `call` field names them. */

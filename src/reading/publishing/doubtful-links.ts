@@ -1,6 +1,6 @@
 // Notices the links that may spell out private words: a private file's name, a heading, or another note's opening.
 // This module needs no parser, so any page can use it, and a link counts even in code.
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import { findWikiLinks, type WikiLink } from "../markdown/wiki-links";
 import { parseAnchor, safeDecodeUri } from "../model/anchor";
 import { placeLabel } from "./note-link-labels";

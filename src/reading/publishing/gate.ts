@@ -1,6 +1,6 @@
 // The gate at every way out. A text passes whole or not at all, so a mark only has to be noticed, not measured.
 import { decodeHTML } from "entities";
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import { allBlocks, linesOfBlock, readIntendedBlocks, splitIntoLines } from "../markdown/block-model";
 import { findFrontMatter } from "../markdown/front-matter";
 import { linesWithoutCode } from "../markdown/inline-model";

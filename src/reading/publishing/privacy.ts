@@ -1,7 +1,7 @@
 // What marks text as private, and the type of what may leave the reader's device. This module needs no parser, so pages
 // can use it.
-import { memoize } from "../../base/maps";
-import { lettersAndDigits } from "../../base/text";
+import { memoize } from "#base/maps";
+import { lettersAndDigits } from "#base/text";
 import type { Note } from "../model/note";
 import type { DiscussionPoint, Season, Session } from "../model/session";
 import { hasNoteLink } from "./note-link-labels";

@@ -1,5 +1,5 @@
 // Compares two versions of a file, such as a conflict copy and its original. A mark in either holds for both.
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import { splitIntoLines } from "../markdown/block-model";
 import { findDoubts } from "./gate";
 import { withoutPrivateTags } from "./privacy";

@@ -1,6 +1,6 @@
 // Recognises copies of a session's private text. A note holds a copy of its passage, and an answer one of its question.
-import { memoize } from "../../base/maps";
-import { lettersAndDigits } from "../../base/text";
+import { memoize } from "#base/maps";
+import { lettersAndDigits } from "#base/text";
 import { shownWords } from "../markdown/inline-model";
 import type { Note, Quote } from "../model/note";
 import type { Scene } from "../model/scene";

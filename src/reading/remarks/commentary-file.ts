@@ -11,7 +11,7 @@
 //   ---
 //
 // Each edit leaves the reader's own corrections as they are, and changes nothing if it is repeated.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { endingInBlankLine, keepingLineEndings, withLineFeeds } from "../lossless";
 import { findFrontMatter, propertyIn, withoutFrontMatter } from "../markdown/front-matter";
 import { withoutMarks } from "../model/inert-text";

@@ -1,6 +1,6 @@
 // Finds every occurrence of a few words in a paper, with their exact extent. Only letters and digits are compared,
 // because extraction garbles spacing, hyphens and punctuation.
-import { uniqueBy } from "../../base/maps";
+import { uniqueBy } from "#base/maps";
 import { lettersOf } from "../papers/quotations";
 import type { TextSpan } from "../anchors/searchable-text";
 import type { PassageFinder } from "../papers/passages";

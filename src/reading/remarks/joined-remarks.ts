@@ -3,7 +3,7 @@
 //   > [Why seal the old log?](lab:delos/late#bought "joins: to-seal-the-current-chain; keep: rejected")
 //
 // Neither text is rewritten, so each can be corrected, and the run stands alone if the other has gone.
-import { formatCount } from "../../base/text";
+import { formatCount } from "#base/text";
 import { escapeHtml } from "../markdown/escape";
 import type { LabRegistry } from "../model/session";
 import type { Remark, SimulationReport, WalkthroughStep } from "./remark";

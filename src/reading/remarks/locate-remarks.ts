@@ -1,7 +1,7 @@
 // Finds each remark's passage in the reader's copy of a paper. It never guesses: a remark whose opening words are
 // absent or ambiguous stays unplaced.
-import { memoize } from "../../base/maps";
-import { sum } from "../../base/numbers";
+import { memoize } from "#base/maps";
+import { sum } from "#base/numbers";
 import type { TextSpan } from "../anchors/searchable-text";
 import type { PaperText } from "../papers/paper-text";
 import type { PassageFinder } from "../papers/passages";

@@ -9,7 +9,7 @@
 //   1. [A step](step:asked) of the walkthrough.      optional too
 //   ## About the simulation ID                       what was checked of a drafted simulation, in paragraphs
 import type { Token } from "markdown-it";
-import { collapseWhitespace, lettersAndDigits } from "../../base/text";
+import { collapseWhitespace, lettersAndDigits } from "#base/text";
 import { isCastFence, plainText } from "../markdown/blocks-plugin";
 import { phraseAttribute } from "../render/links-plugin";
 import { parseMarkdown } from "../render/markdown";

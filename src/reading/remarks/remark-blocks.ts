@@ -1,6 +1,6 @@
 // Divides a parsed remarks file into sections and remarks, and matches its headings with the steps of a plan.
 import type { Token } from "markdown-it";
-import { lettersAndDigits } from "../../base/text";
+import { lettersAndDigits } from "#base/text";
 import { splitSections } from "../markdown/text-sections";
 import { withoutPrivateTags } from "../publishing/privacy";
 import { type Block, blocksOf, hrefOf, quotedLinkOf } from "../scenes/find-scenes";

@@ -1,5 +1,5 @@
 // A remark is a scene whose passage is in the paper instead of in a guide. It is plain data, ready to be rendered.
-import { foldText } from "../../base/text";
+import { foldText } from "#base/text";
 import type { Casts, Scene } from "../model/scene";
 import type { Drafted } from "../model/draft-mark";
 

@@ -1,5 +1,5 @@
 // Finds where a paper and its remarks use the symbols that the remarks define.
-import { escapeRegExp } from "../../base/text";
+import { escapeRegExp } from "#base/text";
 import type { TextSpan } from "../anchors/searchable-text";
 import type { KeyRow, PaperSymbol, Remark } from "./remark";
 

@@ -2,7 +2,7 @@
 // discussion point gets a hover card, except in exports. `<!-- not key: ledger -->` exempts a section or point that
 // uses the term in another sense.
 import type { MarkdownIt, StateCore, Token } from "markdown-it";
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import { plainText } from "../markdown/blocks-plugin";
 import { htmlAttributes, escapeHtml } from "../markdown/escape";
 import { asWrittenKey, contextFromEnv } from "./markdown-context";

@@ -2,7 +2,7 @@
 // embedded in a session's page, so it must add no headings, anchors or numbered blocks.
 import type { MarkdownIt, StateCore, Token } from "markdown-it";
 import footnote from "markdown-it-footnote";
-import { upperFirst } from "../../base/text";
+import { upperFirst } from "#base/text";
 import { htmlAttributes } from "../markdown/escape";
 import { splitAtTags } from "../markdown/notes-tags";
 import { wikiLinkPattern } from "../model/personal-links";

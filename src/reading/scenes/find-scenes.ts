@@ -7,7 +7,7 @@
 //
 // A text without cues gets its scenes from its `lab` and `figure` blocks, and from each section's first link to a run.
 import type { Token } from "markdown-it";
-import { firstSentence } from "../../base/text";
+import { firstSentence } from "#base/text";
 import { plainText } from "../markdown/blocks-plugin";
 import { withCurlyQuotes } from "../markdown/escape";
 import { isFigureFence, parseFigureFence } from "../markdown/figures-plugin";

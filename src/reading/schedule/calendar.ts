@@ -1,7 +1,7 @@
 // Writes meetings as an iCalendar file (RFC 5545). Times are in UTC, so clients need no zone definitions; the
 // description gives the group's local times. A meeting lasts an hour unless its session or season says otherwise, and
 // one without a time becomes an all-day event that does not block the day.
-import { twoDigits } from "../../base/text";
+import { twoDigits } from "#base/text";
 import { formatPlainCitation } from "../model/citation";
 import { isDayOff } from "../dates/no-meeting";
 import { callOf, joinLocation } from "../publishing/location";
@@ -9,7 +9,7 @@ import type { Public, PublicSeason } from "../publishing/privacy";
 import { toLocalDateTime, parseDay, parseInstant } from "../dates/instant";
 import { meetingTimeLabels } from "./meeting";
 import { withNumber, type Season, type Session } from "../model/session";
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 
 interface CalendarOptions {
   /** The export time, in milliseconds since 1970. */

@@ -6,7 +6,7 @@ import { withLabelsOnly } from "../markdown/inline-model";
 import { withoutComments } from "../publishing/comments";
 import type { Season, Session } from "../model/session";
 import { parseDay } from "../dates/instant";
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 
 type SeasonText = Pick<Season, "body"> & { readonly sessions?: readonly Pick<Session, "meeting">[] };
 

@@ -1,6 +1,6 @@
 // Finds the terms that a paper coins and keeps using, and the paper's own words on a well-known idea.
-import { addToGroup, uniqueBy } from "../../base/maps";
-import { lettersAndDigits } from "../../base/text";
+import { addToGroup, uniqueBy } from "#base/maps";
+import { lettersAndDigits } from "#base/text";
 import type { FoundIdea } from "../ideas/find-ideas";
 import type { Idea } from "../ideas/idea";
 import { PhraseFinder } from "../ideas/phrases";

@@ -1,5 +1,5 @@
 // The units of search: a block of text, a step, a note, or the name of a session, reading, simulation, run or rule.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { isSummary, type Note } from "../model/note";
 import { withoutAnswers } from "../model/asked-question";
 import { tagsOf } from "../markdown/notes-tags";

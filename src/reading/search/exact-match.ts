@@ -1,5 +1,5 @@
 // Tells whether a query quotes a text, or names something, word for word.
-import { foldedWords } from "../../base/text";
+import { foldedWords } from "#base/text";
 import type { SearchDocument, SearchPlace } from "./documents";
 import { isWordedAsQuestion } from "./question";
 import { termsOf } from "./terms";

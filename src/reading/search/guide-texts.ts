@@ -1,5 +1,5 @@
 // Gathers a session's search documents into texts that make sense on their own.
-import { addToGroup } from "../../base/maps";
+import { addToGroup } from "#base/maps";
 import { type IndexedPage, type IndexedSession, isPassage, namesOf, type SearchDocument } from "./documents";
 import type { RankedText } from "./rank-texts";
 

@@ -1,7 +1,7 @@
 // Searches the pages of the user's PDFs. They have an index of their own, because a hundred papers would swamp the term
 // statistics by which sessions are ranked.
 import MiniSearch from "minisearch";
-import { foldText } from "../../base/text";
+import { foldText } from "#base/text";
 import { quotationTest } from "./exact-match";
 import { exactAndOpenFirst } from "./order-hits";
 import { excerpt, termsOf, wordsOf } from "./terms";

@@ -1,8 +1,8 @@
 // Ranks the texts about one paper by how well they answer a question. Related and Search both use this ranking. It
 // compares words, and needs no model.
 import MiniSearch from "minisearch";
-import { uniqueBy } from "../../base/maps";
-import { sum } from "../../base/numbers";
+import { uniqueBy } from "#base/maps";
+import { sum } from "#base/numbers";
 import { conceptsOf } from "./concepts";
 import { definitionStrength, termPattern } from "./defining-words";
 import { termAskedAbout } from "./question";

@@ -1,6 +1,6 @@
 // Finds what the library already says about a reader's question on one session, in the editor and on a website alike.
-import { uniqueBy } from "../../base/maps";
-import { escapeRegExp } from "../../base/text";
+import { uniqueBy } from "#base/maps";
+import { escapeRegExp } from "#base/text";
 import type { Idea } from "../ideas/idea";
 import { passageAnchor, pathAnchor } from "../model/anchor";
 import {

@@ -3,7 +3,7 @@
 // of neighbouring concepts (a *leader* crashes), and by how clearly the question names their simulation. The
 // passages that a guide writes beside a run supply the words that its description lacks.
 import MiniSearch from "minisearch";
-import { getOrInsert } from "../../base/maps";
+import { getOrInsert } from "#base/maps";
 import { conceptsOf, isFault } from "./concepts";
 import {
   type IndexedLab,

@@ -2,7 +2,7 @@
 // combines each passage's BM25 score with that of its session. The open paper's passages are ranked as they are for
 // Related. Updates are incremental.
 import MiniSearch, { type SearchResult } from "minisearch";
-import { getOrInsert, uniqueBy } from "../../base/maps";
+import { getOrInsert, uniqueBy } from "#base/maps";
 import type { Note } from "../model/note";
 import {
   type IndexedLab,

@@ -1,5 +1,5 @@
 // What search knows about a session besides its page, in the editor, on the website and in MCP alike.
-import { collapseWhitespace } from "../../base/text";
+import { collapseWhitespace } from "#base/text";
 import { pathAnchor, remarkAnchor } from "../model/anchor";
 import { plainQuestion } from "../markdown/plain-question";
 import { lineOfText } from "../anchors/page-words";

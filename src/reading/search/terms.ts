@@ -1,6 +1,6 @@
 // Turns text and queries into search terms: lower-case stems without accents or stop words.
-import { getOrInsert } from "../../base/maps";
-import { ellipsise } from "../../base/text";
+import { getOrInsert } from "#base/maps";
+import { ellipsise } from "#base/text";
 import { stemmer } from "stemmer";
 
 /** Words that make a sentence a question, or that say nothing about its subject. */

@@ -1,6 +1,6 @@
 // Scores whole sessions against a query. A question rarely has all its words in one paragraph, so the session that
 // uses them most, or that is known by one of them, is a better guide to the answer than any single passage.
-import { sum } from "../../base/numbers";
+import { sum } from "#base/numbers";
 import { termsOf } from "./terms";
 
 /** How often each term occurs in a session, with its names counted several times. */

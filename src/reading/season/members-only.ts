@@ -1,7 +1,7 @@
 // The details that a public season keeps out of Git: its calls, and its sheet's extra columns. They are stored in one
 // ignored file, and are put back into the season's texts in memory. importer/season/private-details.ts takes them out.
 import { parse, stringify } from "yaml";
-import { isObject } from "../../base/json";
+import { isObject } from "#base/json";
 import { findFrontMatter } from "../markdown/front-matter";
 import type { ParsedSession, Season } from "../model/session";
 import { detailsFile } from "../publishing/audience";

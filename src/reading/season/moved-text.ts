@@ -1,7 +1,7 @@
 // Private text that has been moved out of a season's file. It is stored as passages of whole lines, each below a header
 // that says where it belongs, and is put back in memory for its owner. The public file keeps no trace of it.
 import { diffIndices } from "node-diff3";
-import { isObject, parseJson } from "../../base/json";
+import { isObject, parseJson } from "#base/json";
 import { endingInBlankLine, withLineFeeds } from "../lossless";
 import { findFrontMatter } from "../markdown/front-matter";
 import { ignoreFile, movedTextFileOf } from "../publishing/audience";

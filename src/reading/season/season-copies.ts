@@ -1,7 +1,7 @@
 // Finds the conflict copies among a season's Markdown files, and merges one into its original where that is safe.
 import { diffComm } from "node-diff3";
 import { isMap, isSeq, parseDocument } from "yaml";
-import { addToGroup, uniqueBy } from "../../base/maps";
+import { addToGroup, uniqueBy } from "#base/maps";
 import {
   byOriginality,
   copyDepth,

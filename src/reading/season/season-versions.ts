@@ -1,5 +1,5 @@
 // Parses a season's files in three versions: as they are stored, as their owner sees them, and as they may go out.
-import { addToGroup, getOrInsert } from "../../base/maps";
+import { addToGroup, getOrInsert } from "#base/maps";
 import { endingInBlankLine } from "../lossless";
 import { splitIntoLines } from "../markdown/block-model";
 import { isQuestionFile, questionFilesOf } from "../meeting/question-files";

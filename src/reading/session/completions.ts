@@ -1,8 +1,8 @@
 // Completions and hovers for session files: fields, their values, link ids, discussion points and simulation figures.
 import { allBlocks, type Fence, readBlocks } from "../markdown/block-model";
 import { findFrontMatter } from "../markdown/front-matter";
-import { figureNames } from "../figures/names";
-import { ellipsise } from "../../base/text";
+import { figureNames } from "#simulations/figures/names";
+import { ellipsise } from "#base/text";
 import { knownRules, labHref } from "../model/destination";
 import { groupDeclarationEdits, nextPointId, questionGroups } from "./insertions";
 import type { LineEdit } from "../model/problem";

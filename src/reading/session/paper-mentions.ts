@@ -1,6 +1,6 @@
 // Extracts the sentences that cite a section, figure or page of a paper. The paper viewer shows them in its margin.
 import type { Token } from "markdown-it";
-import { allMatches, ellipsise } from "../../base/text";
+import { allMatches, ellipsise } from "#base/text";
 import { paperLinkOf } from "../render/paper-locations-plugin";
 import { pointHeaderOf } from "../model/point-header";
 import { sideNoteOf } from "../render/side-notes-plugin";

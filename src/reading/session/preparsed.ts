@@ -1,7 +1,7 @@
 // The built-in guides as the build parsed them, because parsing them takes over a second. Each is stored as JSON,
 // delta-encoded against its source, which ships too and holds most of the same text.
-import { parseJson } from "../../base/json";
-import { decodeDelta, encodeDelta, type TextDelta } from "../../base/text-delta";
+import { parseJson } from "#base/json";
+import { decodeDelta, encodeDelta, type TextDelta } from "#base/text-delta";
 import { hashText } from "../hash";
 import type { ParsedSession } from "../model/session";
 import type { SessionFile } from "./session-file";

@@ -1,6 +1,6 @@
 // Parses the fields of a session's front matter that name a simulation or a heading.
-import { memoize } from "../../base/maps";
-import { lettersAndDigits } from "../../base/text";
+import { memoize } from "#base/maps";
+import { lettersAndDigits } from "#base/text";
 import { closestMatch } from "../closest-match";
 import type { FieldName, Format } from "../markdown/yaml/field-spec";
 import type { YamlFields } from "../markdown/yaml/fields";

@@ -2,7 +2,7 @@
 import { chapterOf, isSameBookTitle } from "../papers/chapter";
 import type { YamlFields } from "../markdown/yaml/fields";
 import type { Book, Reading, Season, Session } from "../model/session";
-import { foldedWords } from "../../base/text";
+import { foldedWords } from "#base/text";
 
 export function parseBook(fields: YamlFields): Pick<Season, "book"> {
   const title = fields.text("book") ?? "";

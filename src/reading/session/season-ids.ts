@@ -1,5 +1,5 @@
 // The targets that links within a season can name.
-import { memoize } from "../../base/maps";
+import { memoize } from "#base/maps";
 import { guideNames, papersOfGuide } from "../papers/known-papers";
 import type { Season, SeasonLink, Session } from "../model/session";
 

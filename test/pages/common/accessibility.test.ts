@@ -1,11 +1,11 @@
 // axe-core finds no violations in a session or in the UI shared by all simulations, and pop-ups stay where they belong.
 // scenarios.test.ts checks each simulation's own diagram.
 import { expect, test } from "vitest";
-import { openGuidePart, openPoint } from "../../e2e/path-bar";
-import { eventually, everyTool, nodes, options, showDiagram, sideNames, sidePanel } from "../../e2e/panels";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { wear } from "../../player/colours";
+import { openGuidePart, openPoint } from "#test/e2e/path-bar";
+import { eventually, everyTool, nodes, options, showDiagram, sideNames, sidePanel } from "#test/e2e/panels";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { wear } from "../player/colours";
 import { findings, themes } from "../findings";
 import { openLab, sizes } from "../lab-page";
 import { lighthouse, noteOf, onPassage, otherPoint } from "../lighthouse";

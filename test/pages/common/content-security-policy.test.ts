@@ -1,6 +1,6 @@
 // The content security policy blocks all network access from code that a page imports.
 import { expect, onTestFinished, test } from "vitest";
-import { sharedBrowser } from "../../editor/browser";
+import { sharedBrowser } from "#test/editor/browser";
 import { openBareLab } from "../bare-lab";
 
 /** Attempts every kind of request that a script can make, and sets the title when all have settled. */

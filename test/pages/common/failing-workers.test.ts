@@ -1,9 +1,9 @@
 // When a worker fails, its page either does the work itself or reports the failure.
 import type { Page } from "playwright-core";
 import { onTestFinished, test } from "vitest";
-import { breakRule } from "../../e2e/panels";
-import { sharedBrowser } from "../../editor/browser";
-import { step } from "../../editor/step";
+import { breakRule } from "#test/e2e/panels";
+import { sharedBrowser } from "#test/editor/browser";
+import { step } from "#test/editor/step";
 import { openBareLab } from "../bare-lab";
 import { openPaper } from "../session-page";
 

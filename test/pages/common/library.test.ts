@@ -1,15 +1,15 @@
 // The Library page: its shelves, its filter and the table of My papers.
 import { expect, onTestFinished, test } from "vitest";
-import { takePicture } from "../../editor/picture";
-import { ideaShelves, paperShelves, simulationShelves } from "../../../src/host/library/shelves";
-import { knownLabs } from "../../../src/host/library/simulations/known-labs";
-import type { Idea } from "../../../src/reading/ideas/idea";
-import { pathNotStarted } from "../../../src/reading/path/progress";
-import { libraryHostContract, libraryPageContract, type OwnPaper } from "../../../src/wire/library";
-import { eventually } from "../../e2e/panels";
-import { sharedBrowser } from "../../editor/browser";
-import { step } from "../../editor/step";
-import { shippedCatalogue } from "../../unit/host/shipped-catalogue";
+import { takePicture } from "#test/editor/picture";
+import { ideaShelves, paperShelves, simulationShelves } from "#programs/host/library/shelves";
+import { knownLabs } from "#programs/host/library/simulations/known-labs";
+import type { Idea } from "#reading/ideas/idea";
+import { pathNotStarted } from "#reading/path/progress";
+import { libraryHostContract, libraryPageContract, type OwnPaper } from "#programs/wire/library";
+import { eventually } from "#test/e2e/panels";
+import { sharedBrowser } from "#test/editor/browser";
+import { step } from "#test/editor/step";
+import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
 import { findings } from "../findings";
 import { openAlone } from "../page-alone";
 

@@ -1,6 +1,6 @@
 // On a busy computer the editor can time out while serving a page's files, so the page retries them.
 import { expect, onTestFinished, test } from "vitest";
-import { sharedBrowser } from "../../editor/browser";
+import { sharedBrowser } from "#test/editor/browser";
 import { openBareLab } from "../bare-lab";
 import { lighthouse } from "../lighthouse";
 import { openSession } from "../session-page";

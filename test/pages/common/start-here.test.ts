@@ -1,12 +1,12 @@
 // "Start here" is legible in the common sizes of window, to a newcomer and to a reader who comes back.
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { GatheredNotes } from "../../../src/host/notes/gathered-notes";
-import { pathNotStarted } from "../../../src/reading/path/progress";
-import { progressChanges } from "../../../src/reading/path/progress-changes";
-import { guideStep } from "../../../src/reading/path/steps";
-import { bundle } from "../../legibility/inspect";
-import { wear } from "../../player/colours";
+import { GatheredNotes } from "#programs/host/notes/gathered-notes";
+import { pathNotStarted } from "#reading/path/progress";
+import { progressChanges } from "#reading/path/progress-changes";
+import { guideStep } from "#reading/path/steps";
+import { bundle } from "../legibility/inspect";
+import { wear } from "../player/colours";
 import { type EditorWindow, startEditor } from "../joined";
 import { shipped } from "../session-page";
 
@@ -24,7 +24,7 @@ async function faultsOf(window: EditorWindow, name: string): Promise<readonly st
   const { page } = window;
   await wear(page, "Light Modern");
   await page.locator(".opening-stage .stage-picture svg").first().waitFor();
-  const script = await bundle("test/legibility/start-faults.ts", "start");
+  const script = await bundle("test/pages/legibility/start-faults.ts", "start");
   const faults: string[] = [];
   for (const size of sizes) {
     await page.setViewportSize(size);

@@ -1,13 +1,13 @@
 // Leading a meeting from the keyboard, on a paper without a guide.
 import { expect, test } from "vitest";
-import { GatheredNotes } from "../../../src/host/notes/gathered-notes";
-import type { Note } from "../../../src/wire/reader";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { slipway } from "../../papers/slipway";
-import { choosing } from "../../stand-in/prompts";
-import { world } from "../../stand-in/vscode";
-import { home } from "../../stand-in/window";
+import { GatheredNotes } from "#programs/host/notes/gathered-notes";
+import type { Note } from "#programs/wire/reader";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { slipway } from "#test/support/papers/slipway";
+import { choosing } from "#test/support/stand-in/prompts";
+import { world } from "#test/support/stand-in/vscode";
+import { home } from "#test/support/stand-in/window";
 import { findings } from "../findings";
 import { openSession, sessionFrom } from "../session-page";
 

@@ -2,26 +2,18 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { emptyPlan } from "../../../src/reading/planner/plan";
-import { topicsOf } from "../../../src/host/library/topics";
-import { libraryPapers } from "../../../src/reading/planner/read-plan";
-import { type PlanDraft, plannerHostContract, plannerPageContract } from "../../../src/wire/planner";
-import { chooseForRow, tableOf } from "../../e2e/planner";
-import { complaints, runAxe } from "../../editor/axe";
-import { sharedBrowser } from "../../editor/browser";
-import { projectRoot } from "../../editor/paths";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { shippedCatalogue } from "../../unit/host/shipped-catalogue";
-import {
-  applied,
-  changesFor,
-  edited,
-  type Folder,
-  planOf,
-  today,
-  winter,
-} from "../../unit/reading/planner/season-folder";
+import { emptyPlan } from "#reading/planner/plan";
+import { topicsOf } from "#programs/host/library/topics";
+import { libraryPapers } from "#reading/planner/read-plan";
+import { type PlanDraft, plannerHostContract, plannerPageContract } from "#programs/wire/planner";
+import { chooseForRow, tableOf } from "#test/e2e/planner";
+import { complaints, runAxe } from "#test/editor/axe";
+import { sharedBrowser } from "#test/editor/browser";
+import { projectRoot } from "#test/editor/paths";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
+import { applied, changesFor, edited, type Folder, planOf, today, winter } from "#test/reading/planner/season-folder";
 import { openAlone } from "../page-alone";
 
 const themes = JSON.parse(readFileSync(join(projectRoot, "media/themes.json"), "utf8"));

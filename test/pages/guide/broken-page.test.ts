@@ -1,7 +1,7 @@
 // A page whose script fails.
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { takePageErrors } from "../../editor/page-errors";
+import { eventually } from "#test/e2e/panels";
+import { takePageErrors } from "#test/editor/page-errors";
 import { openSession, shipped } from "../session-page";
 
 test("an uncaught error reaches the log with its stack, and the page says so and reloads", async () => {

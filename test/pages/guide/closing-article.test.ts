@@ -1,8 +1,8 @@
 // The closing article's bench, which runs a simulation for every change.
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { openGuidePart, openPart } from "../../e2e/path-bar";
-import { step } from "../../editor/step";
+import { eventually } from "#test/e2e/panels";
+import { openGuidePart, openPart } from "#test/e2e/path-bar";
+import { step } from "#test/editor/step";
 import { readAt } from "./article-parts";
 import { openSession, shippedSessions } from "../session-page";
 

@@ -2,8 +2,8 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, onTestFinished, test } from "vitest";
-import { sharedBrowser } from "../../editor/browser";
-import { projectRoot } from "../../editor/paths";
+import { sharedBrowser } from "#test/editor/browser";
+import { projectRoot } from "#test/editor/paths";
 
 const phone = { viewport: { width: 390, height: 760 }, isMobile: true } as const;
 

@@ -1,10 +1,10 @@
 // A guide without a simulation, which has been copied into a group's folder.
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { ferryPdf } from "../../papers/ferry";
-import { ferryDrawing, ferryFolderGuide, sessionOnFerry } from "../../papers/ferry-folder";
-import { movedFiles } from "../../unit/site/compat/moved-files";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { ferryPdf } from "#test/support/papers/ferry";
+import { ferryDrawing, ferryFolderGuide, sessionOnFerry } from "#test/support/papers/ferry-folder";
+import { movedFiles } from "#test/programs/site/compat/moved-files";
 import { openWorkspace } from "../journeys/workspace";
 import { readAt, stageOf, untilStaged } from "./article-parts";
 

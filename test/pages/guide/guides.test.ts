@@ -2,7 +2,7 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { openSession, shipped, shippedSessions } from "../session-page";
-import { oneIn } from "../../sample";
+import { oneIn } from "#test/support/sample";
 
 /** Returns what is wider than its place, or is a dead link. A table in a fold may scroll sideways. */
 const faults = (page: Page): Promise<readonly string[]> =>

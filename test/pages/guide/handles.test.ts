@@ -1,9 +1,9 @@
 // A scene's handle, by pointer, touch, keyboard and text.
 import { expect, test } from "vitest";
-import { eventually, followText, simulationBeside, takeControls } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { wear } from "../../player/colours";
+import { eventually, followText, simulationBeside, takeControls } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { wear } from "../player/colours";
 import { openSession, sessionFrom } from "../session-page";
 import { readAt, stageOf, untilStaged } from "./article-parts";
 

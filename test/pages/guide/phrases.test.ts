@@ -1,9 +1,9 @@
 // The text drives the picture: pointing, focus and Read on, with motion on. For time, see `read-along.test.ts`.
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { wear } from "../../player/colours";
+import { eventually } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { wear } from "../player/colours";
 import { openSession, sessionFrom } from "../session-page";
 import { readAt, stageOf, untilStaged } from "./article-parts";
 

@@ -1,8 +1,8 @@
 // The picture reads along while the page rests, however the reader scrolls. The page runs on a fake clock.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually, takeControls } from "../../e2e/panels";
-import { step } from "../../editor/step";
+import { eventually, takeControls } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
 import { openSession, sessionFrom } from "../session-page";
 import { readAt, stageOf, untilStaged } from "./article-parts";
 import { type FakeClock, installClock } from "./fake-clock";

@@ -1,17 +1,17 @@
 // Layout-dependent behaviour of the session page, in a real browser without an editor.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { openPart } from "../../e2e/path-bar";
-import { sharedBrowser } from "../../editor/browser";
-import { passageAnchor } from "../../../src/reading/model/anchor";
-import { searchablePage } from "../../../src/reading/finding";
-import { noteKinds } from "../../../src/reading/model/note";
-import type { Note } from "../../../src/wire/reader";
+import { openPart } from "#test/e2e/path-bar";
+import { sharedBrowser } from "#test/editor/browser";
+import { passageAnchor } from "#reading/model/anchor";
+import { searchablePage } from "#reading/finding";
+import { noteKinds } from "#reading/model/note";
+import type { Note } from "#programs/wire/reader";
 import { openBareLab } from "../bare-lab";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { groupSessions } from "../../unit/host/group-sessions";
-import { storySource } from "../../unit/reading/scenes/scene-sources";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { groupSessions } from "#test/programs/host/group-sessions";
+import { storySource } from "#test/reading/scenes/scene-sources";
 import { painted } from "../paper-parts";
 import { openSession, sessionFrom } from "../session-page";
 import { readAt } from "./article-parts";

@@ -1,13 +1,13 @@
 // Layout-dependent reading aids: the page bar, focus mode, hover cards and side notes.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { workspace } from "../../stand-in/vscode";
-import { expectVisibleFocus, keysTo } from "../../e2e/keys";
-import { eventually } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { wear } from "../../player/colours";
-import { storySource } from "../../unit/reading/scenes/scene-sources";
+import { workspace } from "#test/support/stand-in/vscode";
+import { expectVisibleFocus, keysTo } from "#test/e2e/keys";
+import { eventually } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { wear } from "../player/colours";
+import { storySource } from "#test/reading/scenes/scene-sources";
 import { openSession, sessionFrom, shipped } from "../session-page";
 import { readAt } from "./article-parts";
 

@@ -1,13 +1,13 @@
 // A guide as one text beside its stage: scenes, predictions and switches, in today's syntax and the last release's.
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { isSafeSvg } from "../../../src/reading/render/printable";
-import { searchablePage } from "../../../src/reading/finding";
-import { pathAnchor } from "../../../src/reading/model/anchor";
-import { eventually } from "../../e2e/panels";
-import { currentPart, openPart } from "../../e2e/path-bar";
-import { step } from "../../editor/step";
-import { routeSource, storySource, twoArticlesSource } from "../../unit/reading/scenes/scene-sources";
+import { isSafeSvg } from "#reading/render/printable";
+import { searchablePage } from "#reading/finding";
+import { pathAnchor } from "#reading/model/anchor";
+import { eventually } from "#test/e2e/panels";
+import { currentPart, openPart } from "#test/e2e/path-bar";
+import { step } from "#test/editor/step";
+import { routeSource, storySource, twoArticlesSource } from "#test/reading/scenes/scene-sources";
 import { findings } from "../findings";
 import { openSession, sessionFrom } from "../session-page";
 import { isOnScreen, readAt, stageOf, untilStaged } from "./article-parts";

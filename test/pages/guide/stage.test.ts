@@ -2,12 +2,12 @@
 // same rule beside the PDF and in the brief.
 import { expect, test } from "vitest";
 import { besideText } from "../paper-parts";
-import { eventually, simulationBeside, takeControls } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { column } from "../../papers/ledger";
-import { makePdf } from "../../papers/make-pdf";
-import { wear } from "../../player/colours";
+import { eventually, simulationBeside, takeControls } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { column } from "#test/support/papers/ledger";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { wear } from "../player/colours";
 import { openSession, sessionFrom, stating } from "../session-page";
 import { smallText } from "../simulation/pane-faults";
 import { readAt, stageOf } from "./article-parts";

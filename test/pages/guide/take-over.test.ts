@@ -1,8 +1,8 @@
 // Touching a guide's run hands it to the reader, from the state that the picture shows.
 import { expect, test } from "vitest";
-import { followText, showAllControls, simulationBeside } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
+import { followText, showAllControls, simulationBeside } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
 import { openSession, sessionFrom } from "../session-page";
 import { readAt, stageOf, untilStaged } from "./article-parts";
 

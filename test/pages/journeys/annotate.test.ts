@@ -2,14 +2,14 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, test } from "vitest";
-import { guideExamplePath } from "../../../src/labs/examples";
-import { eventually } from "../../e2e/panels";
-import { projectRoot } from "../../editor/paths";
-import { step } from "../../editor/step";
-import { ferryPdf, ferryTitle } from "../../papers/ferry";
-import { sessionOnFerry } from "../../papers/ferry-folder";
-import { choosing } from "../../stand-in/prompts";
-import { world } from "../../stand-in/vscode";
+import { guideExamplePath } from "#simulations/examples";
+import { eventually } from "#test/e2e/panels";
+import { projectRoot } from "#test/editor/paths";
+import { step } from "#test/editor/step";
+import { ferryPdf, ferryTitle } from "#test/support/papers/ferry";
+import { sessionOnFerry } from "#test/support/papers/ferry-folder";
+import { choosing } from "#test/support/stand-in/prompts";
+import { world } from "#test/support/stand-in/vscode";
 import { besideText, line, textIsRead } from "../paper-parts";
 import { openWorkspace } from "./workspace";
 

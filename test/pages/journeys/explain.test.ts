@@ -1,15 +1,15 @@
 // "Explain this paper": from a PDF that nobody has annotated to a meeting on its commentary.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { ferryPdf } from "../../papers/ferry";
-import { ferryBrief, ferryRemarks, ferryReply } from "../../papers/ferry-commentary";
-import { relayPdf } from "../../papers/relay";
-import { scriptedModel } from "../../stand-in/language-models";
-import { choosing } from "../../stand-in/prompts";
-import { world } from "../../stand-in/vscode";
-import { home } from "../../stand-in/window";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { ferryPdf } from "#test/support/papers/ferry";
+import { ferryBrief, ferryRemarks, ferryReply } from "#test/support/papers/ferry-commentary";
+import { relayPdf } from "#test/support/papers/relay";
+import { scriptedModel } from "#test/support/stand-in/language-models";
+import { choosing } from "#test/support/stand-in/prompts";
+import { world } from "#test/support/stand-in/vscode";
+import { home } from "#test/support/stand-in/window";
 import { findings } from "../findings";
 import { besideText, pasteReply, printed, textIsRead } from "../paper-parts";
 import { openPaper, openPdf } from "../session-page";

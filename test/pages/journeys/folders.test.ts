@@ -3,15 +3,15 @@ import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { expectReleasedWork, releasedFolder, releasedText } from "../../released/samples";
-import { choosing } from "../../stand-in/prompts";
-import { world } from "../../stand-in/vscode";
-import { home } from "../../stand-in/window";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { expectReleasedWork, releasedFolder, releasedText } from "#test/support/released/samples";
+import { choosing } from "#test/support/stand-in/prompts";
+import { world } from "#test/support/stand-in/vscode";
+import { home } from "#test/support/stand-in/window";
 import { startEditor } from "../joined";
 import { folder, openWorkspace } from "./workspace";
-import { exportNotes, countDoneQuestions, openPart, openRow } from "../../e2e/path-bar";
+import { exportNotes, countDoneQuestions, openPart, openRow } from "#test/e2e/path-bar";
 
 async function answer(reader: Frame, question: number, text: string): Promise<void> {
   await openRow(reader, `question ${question}`);

@@ -1,7 +1,7 @@
 // A reader follows a link into a run, takes it over, and finds everything as it was after a reload.
 import type { Frame, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { openGuidePart, openPart } from "../../e2e/path-bar";
+import { openGuidePart, openPart } from "#test/e2e/path-bar";
 import {
   act,
   closeSidePanel,
@@ -20,7 +20,7 @@ import {
   type Standing,
   sidePanel,
   transport,
-} from "../../e2e/panels";
+} from "#test/e2e/panels";
 import { lighthouseText } from "../lighthouse";
 import { labIn, notesFile, openWorkspace, type Workspace } from "./workspace";
 

@@ -1,9 +1,9 @@
 // A reader's notes travel through an export and an import, and links lead to them.
 import { expect, test } from "vitest";
-import { step } from "../../editor/step";
-import { choosing } from "../../stand-in/prompts";
-import { world } from "../../stand-in/vscode";
-import { home, sharingAs } from "../../stand-in/window";
+import { step } from "#test/editor/step";
+import { choosing } from "#test/support/stand-in/prompts";
+import { world } from "#test/support/stand-in/vscode";
+import { home, sharingAs } from "#test/support/stand-in/window";
 import { lighthouseText } from "../lighthouse";
 import { folder, openWorkspace } from "./workspace";
 

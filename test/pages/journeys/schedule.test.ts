@@ -1,15 +1,15 @@
 // Keeping a season in step with its source: pasting a sheet week by week, and correcting an import in the table.
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { chooseForRow, pasteIntoFocus, tableOf } from "../../e2e/planner";
-import { complaints, runAxe } from "../../editor/axe";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { uriOf } from "../../stand-in/window";
+import { eventually } from "#test/e2e/panels";
+import { chooseForRow, pasteIntoFocus, tableOf } from "#test/e2e/planner";
+import { complaints, runAxe } from "#test/editor/axe";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { uriOf } from "#test/support/stand-in/window";
 import { folder, openWorkspace } from "./workspace";
-import { bookPdf } from "../../papers/book";
-import { world } from "../../stand-in/vscode";
+import { bookPdf } from "#test/support/papers/book";
+import { world } from "#test/support/stand-in/vscode";
 
 const rows = ["04/02/2037 | [Old Logs](https://example.org/a.pdf) | Ada | Caches", "04/03/2037 | Dynamo | Bo | Leases"];
 const page = [

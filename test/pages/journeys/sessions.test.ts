@@ -2,14 +2,14 @@
 // neither a panel nor the host.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { openPoint } from "../../e2e/path-bar";
-import { eventually, expectCursor, scrubber } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { choosing } from "../../stand-in/prompts";
-import { world } from "../../stand-in/vscode";
-import { uriOf } from "../../stand-in/window";
+import { openPoint } from "#test/e2e/path-bar";
+import { eventually, expectCursor, scrubber } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { choosing } from "#test/support/stand-in/prompts";
+import { world } from "#test/support/stand-in/vscode";
+import { uriOf } from "#test/support/stand-in/window";
 import { lighthouseText } from "../lighthouse";
 import { broken } from "./broken-sessions";
 import { folder, labIn, openWorkspace, type Workspace } from "./workspace";

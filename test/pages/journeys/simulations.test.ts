@@ -1,7 +1,7 @@
 // Simulations and histories beside a session: sharing and exporting a run, invalid files, and reloads.
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import { keysTo } from "../../e2e/keys";
+import { keysTo } from "#test/e2e/keys";
 import {
   caption,
   chooseScenario,
@@ -16,13 +16,13 @@ import {
   sidePanel,
   toolSheet,
   transport,
-} from "../../e2e/panels";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { template } from "../../own-lab";
-import { wear } from "../../player/colours";
-import { choosing } from "../../stand-in/prompts";
-import { Uri, world } from "../../stand-in/vscode";
+} from "#test/e2e/panels";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { template } from "#test/support/own-lab";
+import { wear } from "../player/colours";
+import { choosing } from "#test/support/stand-in/prompts";
+import { Uri, world } from "#test/support/stand-in/vscode";
 import { type EditorWindow } from "../joined";
 import { folder, labIn, notesFile, openBoth, openWorkspace } from "./workspace";
 

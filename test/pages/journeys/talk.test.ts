@@ -1,14 +1,14 @@
 // From a PDF that belongs to no session to a talk, which is given after a restart.
 import { expect, test } from "vitest";
-import { soundReview, tandemPdf, tandemReply } from "../../drafted-simulation";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { ferryPdf } from "../../papers/ferry";
-import { ferryReply } from "../../papers/ferry-commentary";
-import { tandemCommentary } from "../../papers/tandem-commentary";
-import { scriptedModel } from "../../stand-in/language-models";
-import { world } from "../../stand-in/vscode";
-import { home } from "../../stand-in/window";
+import { soundReview, tandemPdf, tandemReply } from "#test/support/drafted-simulation";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { ferryPdf } from "#test/support/papers/ferry";
+import { ferryReply } from "#test/support/papers/ferry-commentary";
+import { tandemCommentary } from "#test/support/papers/tandem-commentary";
+import { scriptedModel } from "#test/support/stand-in/language-models";
+import { world } from "#test/support/stand-in/vscode";
+import { home } from "#test/support/stand-in/window";
 import { findings } from "../findings";
 import { besideText, pasteReply } from "../paper-parts";
 import { openPdf, pdfPath } from "../session-page";

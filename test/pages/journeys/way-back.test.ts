@@ -1,10 +1,10 @@
 // The reader is never stranded: Back crosses sessions, and each part of a session shows its own pane.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { isStarted } from "../../../src/reading/path/progress";
-import { sharedBrowser } from "../../editor/browser";
-import { takePicture } from "../../editor/picture";
-import { standInPaxos } from "../../e2e/picture-paper";
+import { isStarted } from "#reading/path/progress";
+import { sharedBrowser } from "#test/editor/browser";
+import { takePicture } from "#test/editor/picture";
+import { standInPaxos } from "#test/e2e/picture-paper";
 import { type EditorWindow, startEditor } from "../joined";
 import { openReadIt, shipped } from "../session-page";
 

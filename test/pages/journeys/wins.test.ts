@@ -1,7 +1,7 @@
 // Won goals and finished designs in an editor that gives each kind of tab its own browser storage, as the desktop does.
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually, simulationBeside } from "../../e2e/panels";
+import { eventually, simulationBeside } from "#test/e2e/panels";
 import type { EditorWindow } from "../joined";
 import { labIn, openWorkspace } from "./workspace";
 

@@ -1,8 +1,8 @@
 // A window on a folder, for the reader's journeys across commands, tabs and reloads.
 import { posix } from "node:path";
 import type { Frame } from "playwright-core";
-import { openSecondBallot } from "../../e2e/panels";
-import { home } from "../../stand-in/window";
+import { openSecondBallot } from "#test/e2e/panels";
+import { home } from "#test/support/stand-in/window";
 import { type EditorOptions, type EditorWindow, startEditor } from "../joined";
 import { lighthouseText } from "../lighthouse";
 

@@ -1,11 +1,11 @@
 // A note says who can read it while it is written and afterwards, and its editor helps with formulas and lists.
 import { expect, test } from "vitest";
-import { step } from "../../editor/step";
-import { home, uriOf } from "../../stand-in/window";
+import { step } from "#test/editor/step";
+import { home, uriOf } from "#test/support/stand-in/window";
 import { findings } from "../findings";
 import { openSession, sessionFrom } from "../session-page";
 import { mark, words } from "./marked-words";
-import { openPart, openRow } from "../../e2e/path-bar";
+import { openPart, openRow } from "#test/e2e/path-bar";
 
 const session = sessionFrom(
   `---\nid: own\nnumber: 1\ntitle: Words\nwhen: soon\n---\n\n## Spelling\n\n${words.join(" ")}\n`,

@@ -1,7 +1,7 @@
 // What a note's card and handles change, and what they leave alone, on a paper. A guide's cards are tested in jsdom.
 import { expect, test } from "vitest";
-import { step } from "../../editor/step";
-import { home } from "../../stand-in/window";
+import { step } from "#test/editor/step";
+import { home } from "#test/support/stand-in/window";
 import { clearNotes } from "../lighthouse";
 import { highlighted } from "../paper-parts";
 import {

@@ -1,12 +1,12 @@
 // Notes and their drafts survive slow storage, failed saves, changes to their file and a closed page.
 import type { Locator } from "playwright-core";
 import { expect, test } from "vitest";
-import { openGuidePart, openPoint } from "../../e2e/path-bar";
-import { releasedNotes } from "../../../src/migrations/draft-formats";
-import type { NoteDraft } from "../../../src/wire/note";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { home } from "../../stand-in/window";
+import { openGuidePart, openPoint } from "#test/e2e/path-bar";
+import { releasedNotes } from "#programs/migrations/draft-formats";
+import type { NoteDraft } from "#programs/wire/note";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { home } from "#test/support/stand-in/window";
 import { addNotes, clearNotes, lighthouse, lighthouseText, noteOf, otherPoint, point } from "../lighthouse";
 import { openSession, sessionFrom } from "../session-page";
 

@@ -1,9 +1,9 @@
 // Notes stay anchored when their guide is edited, whether it is open or not.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { home, uriOf } from "../../stand-in/window";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { home, uriOf } from "#test/support/stand-in/window";
 import type { EditorWindow } from "../joined";
 import { lighthouse, lighthouseText, noteOf, onPassage } from "../lighthouse";
 import { painted } from "../paper-parts";

@@ -1,10 +1,10 @@
 // Notes on each screen of a session, and what they quote.
 import { expect, test } from "vitest";
-import { searchablePage } from "../../../src/reading/finding";
-import { findQuote } from "../../../src/reading/anchors/anchors";
-import { currentPart, openRow } from "../../e2e/path-bar";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
+import { searchablePage } from "#reading/finding";
+import { findQuote } from "#reading/anchors/anchors";
+import { currentPart, openRow } from "#test/e2e/path-bar";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
 import { printed, select } from "../paper-parts";
 import { openReadIt, openSession, sessionFrom, shipped } from "../session-page";
 

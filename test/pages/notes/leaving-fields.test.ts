@@ -1,11 +1,11 @@
 // When a note is saved, and what the reader sees if it cannot be.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { runAxe } from "../../editor/axe";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { wear } from "../../player/colours";
-import { home } from "../../stand-in/window";
+import { runAxe } from "#test/editor/axe";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { wear } from "../player/colours";
+import { home } from "#test/support/stand-in/window";
 import { themes } from "../findings";
 import { besideText, showNoteList } from "../paper-parts";
 import { clickWord, dragOver, mark, notesInFiles, openWords, startWithWords, withoutPane } from "./marked-words";

@@ -1,9 +1,9 @@
 // A paper and a guide with the same distinct words, and a reader's gestures on them.
 import type { Locator, Page } from "playwright-core";
-import { column } from "../../papers/ledger";
-import { makePdf } from "../../papers/make-pdf";
-import { home } from "../../stand-in/window";
-import { sessionText } from "../../unit/reading/session/session-text";
+import { column } from "#test/support/papers/ledger";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { home } from "#test/support/stand-in/window";
+import { sessionText } from "#test/reading/session/session-text";
 import { type Editor, type EditorOptions, type EditorWindow, startEditor } from "../joined";
 
 const lines = [

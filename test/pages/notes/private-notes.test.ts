@@ -1,6 +1,6 @@
 // A card shows that its note is private, and a private note in a group's folder can be moved out with one click.
 import { expect, test } from "vitest";
-import { home, uriOf } from "../../stand-in/window";
+import { home, uriOf } from "#test/support/stand-in/window";
 import { findings } from "../findings";
 import { openSession, sessionFrom } from "../session-page";
 

@@ -3,8 +3,8 @@
 import * as fc from "fast-check";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { upperFirst } from "../../../src/base/text";
-import { type HighlightColour, highlightColours } from "../../../src/reading/model/note";
+import { upperFirst } from "#base/text";
+import { type HighlightColour, highlightColours } from "#reading/model/note";
 import type { Editor, EditorWindow } from "../joined";
 import { highlighted } from "../paper-parts";
 import {
@@ -18,7 +18,7 @@ import {
   words,
   type WordSpan,
 } from "./marked-words";
-import { isExhaustive } from "../../sample";
+import { isExhaustive } from "#test/support/sample";
 
 interface Mark extends WordSpan {
   /** Undefined for a note, as opposed to a highlight. */

@@ -1,10 +1,10 @@
 // Selecting text in a guide by mouse and keyboard, and the quotation that a note stores.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { searchablePage } from "../../../src/reading/finding";
-import { eventually } from "../../e2e/panels";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
+import { searchablePage } from "#reading/finding";
+import { eventually } from "#test/e2e/panels";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
 import { addNotes, clearNotes, lighthouse, noteOf, onPassage } from "../lighthouse";
 import { highlighted } from "../paper-parts";
 import { openSession, read } from "../session-page";

@@ -1,13 +1,13 @@
 // Writing a note beside a paper: its quotation, its keys, pasted pictures and the focus.
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { notEqual, paperWithFormula } from "../../papers/formulas";
-import { column, ledger } from "../../papers/ledger";
-import { makePdf } from "../../papers/make-pdf";
-import { paperWithScripts } from "../../papers/scripts";
-import { home } from "../../stand-in/window";
+import { eventually } from "#test/e2e/panels";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { notEqual, paperWithFormula } from "#test/support/papers/formulas";
+import { column, ledger } from "#test/support/papers/ledger";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { paperWithScripts } from "#test/support/papers/scripts";
+import { home } from "#test/support/stand-in/window";
 import { highlighted, line, select, showNoteList, textIsRead, useTool } from "../paper-parts";
 import { openPdf } from "../session-page";
 

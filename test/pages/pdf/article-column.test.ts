@@ -1,11 +1,11 @@
 // A saved article in the reader: its column, its code and its wide listings.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { blogPage, paragraphsOf } from "../../papers/web-pages";
-import { uriOf } from "../../stand-in/window";
+import { eventually } from "#test/e2e/panels";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { blogPage, paragraphsOf } from "#test/support/papers/web-pages";
+import { uriOf } from "#test/support/stand-in/window";
 import { folder, openWorkspace } from "../journeys/workspace";
 import { made, pageCount, sheet, textIsRead, useTool } from "../paper-parts";
 import { openPdf } from "../session-page";

@@ -1,24 +1,24 @@
 // Web articles, from a mock host or a saved file to the text of their PDF.
 import { readFileSync } from "node:fs";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { downloadArticle, typesetSavedPages } from "../../../src/host/library/download/articles";
-import { describeDownloadError } from "../../../src/host/library/download/download-messages";
-import { downloadReading } from "../../../src/host/library/download/download-reading";
-import { textWithListings } from "../../../src/reading/articles/listing-text";
-import { crampedListings } from "../../../src/reading/articles/listings";
-import { isSavedArticle } from "../../../src/reading/articles/marks";
-import { citedQuote } from "../../../src/reading/model/note";
-import { readNotes } from "../../../src/reading/notes/notes";
-import { followPassage } from "../../../src/reading/papers/follow-passage";
-import { parseSession } from "../../../src/reading/session/parse-session";
-import { PassageFinder } from "../../../src/reading/papers/passages";
-import { findHeadings } from "../../../src/reading/papers/headings";
-import { articleLimits } from "../../../src/wire/article";
-import { sharedBrowser } from "../../editor/browser";
-import { textOf } from "../../papers/read-pdf";
-import { slipway } from "../../papers/slipway";
-import { blogPage, paragraphsOf, startMockHost } from "../../papers/web-pages";
-import { uriOf } from "../../stand-in/window";
+import { downloadArticle, typesetSavedPages } from "#programs/host/library/download/articles";
+import { describeDownloadError } from "#programs/host/library/download/download-messages";
+import { downloadReading } from "#programs/host/library/download/download-reading";
+import { textWithListings } from "#reading/articles/listing-text";
+import { crampedListings } from "#reading/articles/listings";
+import { isSavedArticle } from "#reading/articles/marks";
+import { citedQuote } from "#reading/model/note";
+import { readNotes } from "#reading/notes/notes";
+import { followPassage } from "#reading/papers/follow-passage";
+import { parseSession } from "#reading/session/parse-session";
+import { PassageFinder } from "#reading/papers/passages";
+import { findHeadings } from "#reading/papers/headings";
+import { articleLimits } from "#programs/wire/article";
+import { sharedBrowser } from "#test/editor/browser";
+import { textOf } from "#test/support/papers/read-pdf";
+import { slipway } from "#test/support/papers/slipway";
+import { blogPage, paragraphsOf, startMockHost } from "#test/support/papers/web-pages";
+import { uriOf } from "#test/support/stand-in/window";
 import { startEditor } from "../joined";
 import { made } from "../paper-parts";
 import { openTypesetter } from "../typesetter";
@@ -423,7 +423,9 @@ test("saved files are joined in their reading's order, without a generator's mar
 });
 
 test("notes that release 0.9 stored are found in its copy of an article, and in a new copy", async () => {
-  const stored = JSON.parse(readFileSync(new URL("../../papers/made/released-article.json", import.meta.url), "utf8"));
+  const stored = JSON.parse(
+    readFileSync(new URL("../../support/papers/made/released-article.json", import.meta.url), "utf8"),
+  );
   const { session } = parseSession(stored.session, "1.md", { lab: () => undefined, ids: [] });
   const { notes } = readNotes(stored.markdown, stored.anchors, session);
   for (const [pdf, isSameFile] of [

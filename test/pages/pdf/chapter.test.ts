@@ -1,16 +1,16 @@
 // Weeks on something other than a paper with a guide: a book's chapter, a talk, and an alternative paper.
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { openGuidePart, openPart } from "../../e2e/path-bar";
-import { step } from "../../editor/step";
-import { bookPdf, chapterPages } from "../../papers/book";
-import { island } from "../../papers/island";
-import { makePdf } from "../../papers/make-pdf";
-import { journal, setPaper } from "../../papers/set-paper";
-import { uriOf } from "../../stand-in/window";
+import { eventually } from "#test/e2e/panels";
+import { openGuidePart, openPart } from "#test/e2e/path-bar";
+import { step } from "#test/editor/step";
+import { bookPdf, chapterPages } from "#test/support/papers/book";
+import { island } from "#test/support/papers/island";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { journal, setPaper } from "#test/support/papers/set-paper";
+import { uriOf } from "#test/support/stand-in/window";
 import { goToPage, highlighted, isInView, line, select, showNoteList, textIsRead } from "../paper-parts";
 import { openReadIt, openSession, pdfPath, sessionFrom, type SessionOptions, shipped } from "../session-page";
-import { takePicture } from "../../editor/picture";
+import { takePicture } from "#test/editor/picture";
 
 const week = (id: string, title: string, fields = "kind: paper"): string => `---
 id: ${id}

@@ -1,10 +1,10 @@
 // The figures and references beside a paper.
 import { expect, test } from "vitest";
-import { runAxe } from "../../editor/axe";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { proofs, withListing } from "../../papers/proofs";
-import { slipway } from "../../papers/slipway";
+import { runAxe } from "#test/editor/axe";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { proofs, withListing } from "#test/support/papers/proofs";
+import { slipway } from "#test/support/papers/slipway";
 import { besideText, goToPage, line, painted, textIsRead, useTool } from "../paper-parts";
 import { openPaper, openPdf } from "../session-page";
 

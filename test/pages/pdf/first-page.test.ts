@@ -2,11 +2,11 @@
 import { PDFDocument } from "pdf-lib";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { viewTypes } from "../../../src/host/platform/view-types";
-import { step } from "../../editor/step";
-import { ledger } from "../../papers/ledger";
-import { slipway } from "../../papers/slipway";
-import { uriOf } from "../../stand-in/window";
+import { viewTypes } from "#programs/host/platform/view-types";
+import { step } from "#test/editor/step";
+import { ledger } from "#test/support/papers/ledger";
+import { slipway } from "#test/support/papers/slipway";
+import { uriOf } from "#test/support/stand-in/window";
 import { startEditor } from "../joined";
 import { goToPage, highlighted, printed, select, sheet, shownPage } from "../paper-parts";
 import { pdfPath } from "../session-page";

@@ -1,8 +1,8 @@
 // With graphics acceleration, which the other tests turn off, a canvas loses its pixels when the GPU process restarts.
 import type { Browser, Locator } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { launchAcceleratedBrowser } from "../../editor/browser";
+import { eventually } from "#test/e2e/panels";
+import { launchAcceleratedBrowser } from "#test/editor/browser";
 import { openContents, printed, sheet, textIsRead, useTool } from "../paper-parts";
 import { openPaperIn } from "../session-page";
 

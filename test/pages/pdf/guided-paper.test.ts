@@ -1,10 +1,10 @@
 // A paper with a reading plan: the size of its text, the reading order, the keyboard, notes, and ways in and out.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually, simulationBeside } from "../../e2e/panels";
-import { openGuidePart, openPart, openSection } from "../../e2e/path-bar";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
+import { eventually, simulationBeside } from "#test/e2e/panels";
+import { openGuidePart, openPart, openSection } from "#test/e2e/path-bar";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
 import {
   finishedText,
   highlighted,

@@ -1,16 +1,16 @@
 // Notes under their paragraphs in one column, and the work that typing one costs.
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { MainThread } from "../../editor/main-thread";
-import { restyledElements } from "../../editor/trace";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { longIsland } from "../../papers/island";
-import { makePdf } from "../../papers/make-pdf";
-import { type Block, journal, setPaper } from "../../papers/set-paper";
-import { home } from "../../stand-in/window";
+import { eventually } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { MainThread } from "#test/editor/main-thread";
+import { restyledElements } from "#test/editor/trace";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { longIsland } from "#test/support/papers/island";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { type Block, journal, setPaper } from "#test/support/papers/set-paper";
+import { home } from "#test/support/stand-in/window";
 import { noteOf } from "../lighthouse";
 import { highlighted, isInView, isStream, line, select, sheet, shownPage, textIsRead, useTool } from "../paper-parts";
 import { openPaper, openPdf, pdfPath } from "../session-page";

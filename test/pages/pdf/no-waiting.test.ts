@@ -1,12 +1,12 @@
 // The work that a jump, a scroll and a change of size leave until later, or leave out.
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { openPart } from "../../e2e/path-bar";
-import { longIsland } from "../../papers/island";
-import { makePdf } from "../../papers/make-pdf";
-import { journal, setPaper } from "../../papers/set-paper";
-import { slipway } from "../../papers/slipway";
+import { eventually } from "#test/e2e/panels";
+import { openPart } from "#test/e2e/path-bar";
+import { longIsland } from "#test/support/papers/island";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { journal, setPaper } from "#test/support/papers/set-paper";
+import { slipway } from "#test/support/papers/slipway";
 import { noteOf } from "../lighthouse";
 import { besideText, finishedText, highlighted, line, select, selectionStyle, sheet, textIsRead } from "../paper-parts";
 import { openPaper, openReadIt, openWholePages, sessionFrom } from "../session-page";

@@ -1,11 +1,11 @@
 // Reaching notes while reading a paper: the list, Find, a section's note, other members' notes, and tags.
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { uriOf } from "../../stand-in/window";
+import { eventually } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { uriOf } from "#test/support/stand-in/window";
 import { noteOf } from "../lighthouse";
 import {
   besideText,

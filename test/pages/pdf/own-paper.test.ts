@@ -1,8 +1,8 @@
 // A PDF that belongs to no session.
 import { expect, test } from "vitest";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { ledger } from "../../papers/ledger";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { ledger } from "#test/support/papers/ledger";
 import { select, useTool } from "../paper-parts";
 import { openPdf } from "../session-page";
 

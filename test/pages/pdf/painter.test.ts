@@ -1,9 +1,9 @@
 // Pages are drawn in the worker, through members of pdf.js that an upgrade may change.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { island, longIsland } from "../../papers/island";
-import { makePdf } from "../../papers/make-pdf";
-import { journal, setPaper } from "../../papers/set-paper";
+import { island, longIsland } from "#test/support/papers/island";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { journal, setPaper } from "#test/support/papers/set-paper";
 import { isStream, line, sheet, textIsRead, useTool } from "../paper-parts";
 import { openWholePages } from "../session-page";
 

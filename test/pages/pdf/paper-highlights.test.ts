@@ -1,10 +1,10 @@
 // Highlights in a paper: they survive redraws, have colours and adjustable ends, and merge where they overlap.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { ledger } from "../../papers/ledger";
+import { eventually } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { ledger } from "#test/support/papers/ledger";
 import { clearNotes } from "../lighthouse";
 import {
   besideText,

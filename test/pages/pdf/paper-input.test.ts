@@ -1,9 +1,9 @@
 // A paper under other ways of typing and pointing, and on a printer.
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { column } from "../../papers/ledger";
-import { makePdf } from "../../papers/make-pdf";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { column } from "#test/support/papers/ledger";
+import { makePdf } from "#test/support/papers/make-pdf";
 import { goToPage, highlighted, line, textIsRead } from "../paper-parts";
 import { openPdf } from "../session-page";
 

@@ -2,12 +2,12 @@
 import { getDocument, VerbosityLevel } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { exportNotes, openPart } from "../../e2e/path-bar";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { column, ledger } from "../../papers/ledger";
-import { makePdf } from "../../papers/make-pdf";
+import { eventually } from "#test/e2e/panels";
+import { exportNotes, openPart } from "#test/e2e/path-bar";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { column, ledger } from "#test/support/papers/ledger";
+import { makePdf } from "#test/support/papers/make-pdf";
 import { clearNotes } from "../lighthouse";
 import {
   besideText,

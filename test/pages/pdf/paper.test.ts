@@ -1,12 +1,12 @@
 // A paper on a wide page: navigation, selection, notes and zoom.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { island } from "../../papers/island";
-import { makePdf } from "../../papers/make-pdf";
-import { preprint, setPaper } from "../../papers/set-paper";
+import { eventually } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { island } from "#test/support/papers/island";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { preprint, setPaper } from "#test/support/papers/set-paper";
 import { clearNotes } from "../lighthouse";
 import {
   goToPage,

@@ -1,13 +1,13 @@
 // A result of the library's search opens at its own passage in a PDF.
 import { expect, test, vi } from "vitest";
 import type { CancellationToken } from "vscode";
-import { searchNotes } from "../../../src/host/commands/note-search";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { island } from "../../papers/island";
-import { makePdf } from "../../papers/make-pdf";
-import { journal, setPaper } from "../../papers/set-paper";
-import { window as editorWindow } from "../../stand-in/vscode";
+import { searchNotes } from "#programs/host/commands/note-search";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { island } from "#test/support/papers/island";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { journal, setPaper } from "#test/support/papers/set-paper";
+import { window as editorWindow } from "#test/support/stand-in/vscode";
 import { isInView, line, painted, select, textIsRead } from "../paper-parts";
 import { openPaper } from "../session-page";
 

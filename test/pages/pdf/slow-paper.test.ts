@@ -1,13 +1,13 @@
 // Notes on a paper that is still being opened or read.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import type { Note } from "../../../src/wire/reader";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { longIsland } from "../../papers/island";
-import { ledger } from "../../papers/ledger";
-import { makePdf } from "../../papers/make-pdf";
-import { journal, setPaper } from "../../papers/set-paper";
+import type { Note } from "#programs/wire/reader";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { longIsland } from "#test/support/papers/island";
+import { ledger } from "#test/support/papers/ledger";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { journal, setPaper } from "#test/support/papers/set-paper";
 import { highlighted, line, sheet } from "../paper-parts";
 import { openPaper } from "../session-page";
 

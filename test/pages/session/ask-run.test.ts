@@ -1,16 +1,16 @@
 // Asking for a run, and about the run on screen: beside a guide, beside a paper, and in a simulation's tab.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { withDraftMark } from "../../../src/lab-kit/draft-mark";
-import { simulationBeside, takeControls } from "../../e2e/panels";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { island } from "../../papers/island";
-import { makePdf } from "../../papers/make-pdf";
-import { journal, setPaper } from "../../papers/set-paper";
-import { wear } from "../../player/colours";
-import { scriptedModel } from "../../stand-in/language-models";
-import { world } from "../../stand-in/vscode";
+import { withDraftMark } from "#simulator/lab-kit/draft-mark";
+import { simulationBeside, takeControls } from "#test/e2e/panels";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { island } from "#test/support/papers/island";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { journal, setPaper } from "#test/support/papers/set-paper";
+import { wear } from "../player/colours";
+import { scriptedModel } from "#test/support/stand-in/language-models";
+import { world } from "#test/support/stand-in/vscode";
 import { findings } from "../findings";
 import { readAt, stageOf } from "../guide/article-parts";
 import { openWorkspace } from "../journeys/workspace";

@@ -1,11 +1,11 @@
 // How "The paper" shares a window between the paper and a simulation, and how a reader finds a rule's switch.
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually, followText, setSpeed, simulationBeside, takeControls } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { column } from "../../papers/ledger";
-import { makePdf } from "../../papers/make-pdf";
+import { eventually, followText, setSpeed, simulationBeside, takeControls } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { column } from "#test/support/papers/ledger";
+import { makePdf } from "#test/support/papers/make-pdf";
 import { findings } from "../findings";
 import { besideText, closeBeside, isInView, line, painted, printed, textIsRead, useTool } from "../paper-parts";
 import { openReadIt, sessionFrom, stating } from "../session-page";

@@ -2,15 +2,15 @@
 // is shared, so three unlike protocols stand for all, or those that `LABS` names.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { followText, simulationBeside, takeControls } from "../../e2e/panels";
-import type { Lab } from "../../../src/lab-kit/lab";
-import { labs } from "../../../src/labs/index";
-import { statedRules } from "../../../src/labs/descriptions";
-import { wear } from "../../player/colours";
-import { selectedIds } from "../../stages/selected-labs";
+import { followText, simulationBeside, takeControls } from "#test/e2e/panels";
+import type { Lab } from "#simulator/lab-kit/lab";
+import { labs } from "#simulations/index";
+import { statedRules } from "#simulations/descriptions";
+import { wear } from "../player/colours";
+import { selectedIds } from "#test/tools/stages/selected-labs";
 import { besideText, playBeside, printed, textIsRead, useTool } from "../paper-parts";
 import { openReadIt, sessionFrom, stating } from "../session-page";
-import { openingScenario } from "../../../src/lab-kit/settings";
+import { openingScenario } from "#simulator/lab-kit/settings";
 
 /** The pages that the editor gives in windows of 1440×900 and 1000×700. */
 const sizes = [

@@ -1,13 +1,13 @@
 // What the reader has done comes back: as their place, as questions in the next session, and in Discussion.
 import { expect, test } from "vitest";
-import { outlineOf } from "../../../src/reading/path/outline";
-import { pathNotStarted } from "../../../src/reading/path/progress";
-import { progressEntries } from "../../../src/reading/path/progress-changes";
-import { eventually, standing } from "../../e2e/panels";
-import { openPart } from "../../e2e/path-bar";
-import { step } from "../../editor/step";
-import { slipway } from "../../papers/slipway";
-import { wear } from "../../player/colours";
+import { outlineOf } from "#reading/path/outline";
+import { pathNotStarted } from "#reading/path/progress";
+import { progressEntries } from "#reading/path/progress-changes";
+import { eventually, standing } from "#test/e2e/panels";
+import { openPart } from "#test/e2e/path-bar";
+import { step } from "#test/editor/step";
+import { slipway } from "#test/support/papers/slipway";
+import { wear } from "../player/colours";
 import { findings } from "../findings";
 import { readAt } from "../guide/article-parts";
 import { startEditor } from "../joined";

@@ -1,17 +1,17 @@
 // "Discussion", "Notes" and the path's forward button.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import type { ExportedBrief } from "../../../src/reading/export/export-brief";
-import { outlineSteps } from "../../../src/reading/path/outline";
-import type { Note } from "../../../src/wire/note";
-import { eventually } from "../../e2e/panels";
-import { step } from "../../editor/step";
-import { wear } from "../../player/colours";
-import { groupFile, groupSessions } from "../../unit/host/group-sessions";
-import { storySource } from "../../unit/reading/scenes/scene-sources";
+import type { ExportedBrief } from "#reading/export/export-brief";
+import { outlineSteps } from "#reading/path/outline";
+import type { Note } from "#programs/wire/note";
+import { eventually } from "#test/e2e/panels";
+import { step } from "#test/editor/step";
+import { wear } from "../player/colours";
+import { groupFile, groupSessions } from "#test/programs/host/group-sessions";
+import { storySource } from "#test/reading/scenes/scene-sources";
 import { lighthouseText, noteOf, onPassage, otherPoint } from "../lighthouse";
 import { findings } from "../findings";
-import { slipway, slipwayAbstract } from "../../papers/slipway";
+import { slipway, slipwayAbstract } from "#test/support/papers/slipway";
 import {
   openReadIt,
   openSession,
@@ -20,8 +20,8 @@ import {
   shippedSessions,
   type TestSession,
 } from "../session-page";
-import { exportNotes, openPart, openRow } from "../../e2e/path-bar";
-import { movedFiles } from "../../unit/site/compat/moved-files";
+import { exportNotes, openPart, openRow } from "#test/e2e/path-bar";
+import { movedFiles } from "#test/programs/site/compat/moved-files";
 
 /** Opens a session at the first step of a kind, with every earlier step done. */
 async function openAt(entry: TestSession, part: string, options: SessionOptions = {}) {

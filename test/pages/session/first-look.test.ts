@@ -1,15 +1,15 @@
 // A paper without a guide: how it opens, the first look in its outline, and files that yield little.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { column } from "../../papers/ledger";
-import { makePdf } from "../../papers/make-pdf";
-import { relayPdf } from "../../papers/relay";
-import { slipway, slipwayAbstract } from "../../papers/slipway";
-import { draftSessionSource } from "../../../src/reading/papers/paper-session";
-import { uriOf } from "../../stand-in/window";
+import { eventually } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { column } from "#test/support/papers/ledger";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { relayPdf } from "#test/support/papers/relay";
+import { slipway, slipwayAbstract } from "#test/support/papers/slipway";
+import { draftSessionSource } from "#reading/papers/paper-session";
+import { uriOf } from "#test/support/stand-in/window";
 import { goToPage, line, openContents, painted, sheet, shownPage, textIsRead, useTool } from "../paper-parts";
 import { openPdf, openReadIt, pdfPath, sessionFrom } from "../session-page";
 

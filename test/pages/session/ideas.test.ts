@@ -1,14 +1,14 @@
 // The ideas that a paper assumes: in the outline, underlined in the text, and on their cards.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { draftSessionSource } from "../../../src/reading/papers/paper-session";
-import { outlineSteps } from "../../../src/reading/path/outline";
-import { pathNotStarted } from "../../../src/reading/path/progress";
-import { progressChanges } from "../../../src/reading/path/progress-changes";
-import { eventually } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { relayPdf } from "../../papers/relay";
+import { draftSessionSource } from "#reading/papers/paper-session";
+import { outlineSteps } from "#reading/path/outline";
+import { pathNotStarted } from "#reading/path/progress";
+import { progressChanges } from "#reading/path/progress-changes";
+import { eventually } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { relayPdf } from "#test/support/papers/relay";
 import { besideText, closeBeside, line, openContents, painted as highlighted, select } from "../paper-parts";
 import { openReadIt, sessionFrom, type SessionOptions, shippedSessions } from "../session-page";
 

@@ -1,12 +1,12 @@
 // "Would this work?" in "Discussion" and in the meeting.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { findLab } from "../../../src/labs/index";
-import { outlineSteps } from "../../../src/reading/path/outline";
-import { eventually } from "../../e2e/panels";
-import { complaints, runAxe } from "../../editor/axe";
-import { takePicture } from "../../editor/picture";
-import { wear } from "../../player/colours";
+import { findLab } from "#simulations/index";
+import { outlineSteps } from "#reading/path/outline";
+import { eventually } from "#test/e2e/panels";
+import { complaints, runAxe } from "#test/editor/axe";
+import { takePicture } from "#test/editor/picture";
+import { wear } from "../player/colours";
 import { openSession, type SessionOptions, shippedSessions } from "../session-page";
 
 const raft = shippedSessions.find(({ session }) => session.id === "raft")!;

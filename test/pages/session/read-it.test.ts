@@ -1,13 +1,13 @@
 // "Paper": with and without a guide, and without the paper's PDF.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually, followText, resumeRun, simulationBeside, takeControls } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { island } from "../../papers/island";
-import { makePdf } from "../../papers/make-pdf";
-import { journal, setPaper } from "../../papers/set-paper";
-import { ledger } from "../../papers/ledger";
+import { eventually, followText, resumeRun, simulationBeside, takeControls } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { island } from "#test/support/papers/island";
+import { makePdf } from "#test/support/papers/make-pdf";
+import { journal, setPaper } from "#test/support/papers/set-paper";
+import { ledger } from "#test/support/papers/ledger";
 import {
   besideText,
   highlighted,
@@ -22,9 +22,9 @@ import {
   useTool,
 } from "../paper-parts";
 import { openReadIt, pdfPath, sessionFrom, stating } from "../session-page";
-import { world } from "../../stand-in/vscode";
-import { uriOf } from "../../stand-in/window";
-import { openRow, openSection } from "../../e2e/path-bar";
+import { world } from "#test/support/stand-in/vscode";
+import { uriOf } from "#test/support/stand-in/window";
+import { openRow, openSection } from "#test/e2e/path-bar";
 
 const session = (plan: string) =>
   sessionFrom(`---

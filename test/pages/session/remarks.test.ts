@@ -1,9 +1,9 @@
 // An annotated paper, with and without its PDF.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually, simulationBeside, takeControls } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
+import { eventually, simulationBeside, takeControls } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
 import { besideText, isInView, line, painted, printed, textIsRead, useTool } from "../paper-parts";
 import { openReadIt, sessionFrom, stating } from "../session-page";
 

@@ -1,10 +1,10 @@
 // The header of a group's session, with and without a guide to borrow, and the bar below it.
 import { expect, test } from "vitest";
-import { eventually } from "../../e2e/panels";
-import { currentPart, openGuidePart } from "../../e2e/path-bar";
-import { complaints, runAxe } from "../../editor/axe";
-import { step } from "../../editor/step";
-import { groupFile, memberQuestion } from "../../unit/host/group-sessions";
+import { eventually } from "#test/e2e/panels";
+import { currentPart, openGuidePart } from "#test/e2e/path-bar";
+import { complaints, runAxe } from "#test/editor/axe";
+import { step } from "#test/editor/step";
+import { groupFile, memberQuestion } from "#test/programs/host/group-sessions";
 import { findings } from "../findings";
 import { stageOf } from "../guide/article-parts";
 import { highlighted } from "../paper-parts";

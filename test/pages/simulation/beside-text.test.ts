@@ -1,16 +1,16 @@
 // A simulation that is opened while a session is showing.
 import type { Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually, followText, nodes, resumeRun, simulationBeside, standing, takeControls } from "../../e2e/panels";
-import { openPart, openPoint } from "../../e2e/path-bar";
-import { runAxe } from "../../editor/axe";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
+import { eventually, followText, nodes, resumeRun, simulationBeside, standing, takeControls } from "#test/e2e/panels";
+import { openPart, openPoint } from "#test/e2e/path-bar";
+import { runAxe } from "#test/editor/axe";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
 import { readAt, stageOf, untilStaged } from "../guide/article-parts";
 import { startEditor } from "../joined";
 import { besideText, printed } from "../paper-parts";
 import { openReadIt, openSession, shipped } from "../session-page";
-import { storedRuns } from "../../../src/webview/pane/stored-runs";
+import { storedRuns } from "#programs/webview/pane/stored-runs";
 
 /** The page of a 1280×720 editor with its sidebar open. */
 const viewport = { width: 932, height: 623 };

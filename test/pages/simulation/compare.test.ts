@@ -1,7 +1,7 @@
 // Comparing two runs by mouse and keyboard: an attempt with the story, and a rule off with the rule on.
 import type { Frame, Locator } from "playwright-core";
 import { test } from "vitest";
-import { keysTo } from "../../e2e/keys";
+import { keysTo } from "#test/e2e/keys";
 import {
   cursor,
   eventually,
@@ -15,7 +15,7 @@ import {
   toolSheet,
   rule,
   tool,
-} from "../../e2e/panels";
+} from "#test/e2e/panels";
 import { openLab, shot } from "../lab-page";
 
 const compared = (lab: Frame): Locator => lab.getByRole("group", { name: "Two runs compared" });

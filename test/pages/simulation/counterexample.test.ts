@@ -2,8 +2,8 @@
 // on again and check all runs.
 import type { Frame, Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { keysTo } from "../../e2e/keys";
-import { caption, eventually, expectCursor, transport, breakRule, toolSheet } from "../../e2e/panels";
+import { keysTo } from "#test/e2e/keys";
+import { caption, eventually, expectCursor, transport, breakRule, toolSheet } from "#test/e2e/panels";
 import { openLab, shot, sizes } from "../lab-page";
 
 /** An input method: mouse or keyboard. */

@@ -2,8 +2,8 @@
 // Node and Chromium.
 import { build } from "esbuild";
 import { expect, test } from "vitest";
-import { sharedBrowser } from "../../editor/browser";
-import { projectRoot } from "../../editor/paths";
+import { sharedBrowser } from "#test/editor/browser";
+import { projectRoot } from "#test/editor/paths";
 import { hostileThousand, type Thousand } from "./thousand-steps";
 
 declare const run: { readonly hostileThousand: () => Thousand };

@@ -1,9 +1,9 @@
 // A lesson's first screen has few controls, and the others appear when they are first of use.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { options, showAllControls, simulationBeside } from "../../e2e/panels";
-import { takePicture } from "../../editor/picture";
-import { wear } from "../../player/colours";
+import { options, showAllControls, simulationBeside } from "#test/e2e/panels";
+import { takePicture } from "#test/editor/picture";
+import { wear } from "../player/colours";
 import { startEditor } from "../joined";
 
 /** The page of a 1366×768 editor. */

@@ -1,8 +1,8 @@
 // The third act, “Invent it”, on half a page.
 import { expect, test } from "vitest";
-import { expectVisibleFocus, keysTo } from "../../e2e/keys";
-import { eventually, setSpeed } from "../../e2e/panels";
-import { complaints, runAxe } from "../../editor/axe";
+import { expectVisibleFocus, keysTo } from "#test/e2e/keys";
+import { eventually, setSpeed } from "#test/e2e/panels";
+import { complaints, runAxe } from "#test/editor/axe";
 import { openLab } from "../lab-page";
 import { openSession, shipped } from "../session-page";
 

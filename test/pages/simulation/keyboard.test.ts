@@ -1,8 +1,8 @@
 // Every simulation control is reachable by keyboard, has a visible focus and works as it does by mouse.
 import type { Frame, Locator, Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { expectVisibleFocus, keysTo } from "../../e2e/keys";
-import { cursor, eventually, expectCursor, moment, node, options, stage, toolSheet, transport } from "../../e2e/panels";
+import { expectVisibleFocus, keysTo } from "#test/e2e/keys";
+import { cursor, eventually, expectCursor, moment, node, options, stage, toolSheet, transport } from "#test/e2e/panels";
 import { openLab, shot } from "../lab-page";
 
 test("node, message and link actions work by keyboard, and focus stays on their target", async () => {

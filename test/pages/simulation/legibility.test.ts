@@ -2,12 +2,12 @@
 // `npm run bench legibility` takes them all, and can save a picture of each fault.
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
-import { sharedBrowser } from "../../editor/browser";
-import { rotation } from "../../labs/selection";
-import { allFrames, isFlagship } from "../../legibility/frames";
-import { describeFinding, inspectFrames, openFramePage } from "../../legibility/inspect";
-import type { FramePage } from "../../legibility/page";
-import { isExhaustive, oneIn } from "../../sample";
+import { sharedBrowser } from "#test/editor/browser";
+import { rotation } from "#test/simulations/selection";
+import { allFrames, isFlagship } from "../legibility/frames";
+import { describeFinding, inspectFrames, openFramePage } from "../legibility/inspect";
+import type { FramePage } from "../legibility/page";
+import { isExhaustive, oneIn } from "#test/support/sample";
 
 declare const framePage: FramePage;
 

@@ -1,11 +1,11 @@
 // A lesson in the text beside its picture, and in the card of a narrow window.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { cursor, eventually, simulationBeside } from "../../e2e/panels";
-import { takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { WAIT_MS } from "../../editor/timeouts";
-import { wear } from "../../player/colours";
+import { cursor, eventually, simulationBeside } from "#test/e2e/panels";
+import { takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { WAIT_MS } from "#test/editor/timeouts";
+import { wear } from "../player/colours";
 import { findings } from "../findings";
 import { type EditorOptions, startEditor } from "../joined";
 

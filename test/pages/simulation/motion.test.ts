@@ -11,7 +11,7 @@ import {
   situation,
   setSpeed,
   runName,
-} from "../../e2e/panels";
+} from "#test/e2e/panels";
 import { openLab, sizes } from "../lab-page";
 
 /** Opens a scenario with motion on. At half speed, even a busy machine draws many frames. */

@@ -1,8 +1,8 @@
 // In a narrow panel, content stays visible and the page never scrolls horizontally.
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import { openGuidePart, openPoint } from "../../e2e/path-bar";
-import { eventually, everyTool, showDiagram, sidePanel, tool } from "../../e2e/panels";
+import { openGuidePart, openPoint } from "#test/e2e/path-bar";
+import { eventually, everyTool, showDiagram, sidePanel, tool } from "#test/e2e/panels";
 import { openLab, shot } from "../lab-page";
 import { openSession, shipped } from "../session-page";
 

@@ -1,6 +1,6 @@
 // The protocol panel's layout, and mouse actions on its diagram.
 import { expect, test } from "vitest";
-import { caption, eventually, node, stage, sidePanel, transport, showDiagram } from "../../e2e/panels";
+import { caption, eventually, node, stage, sidePanel, transport, showDiagram } from "#test/e2e/panels";
 import { openLab, sizes } from "../lab-page";
 
 test("a wider panel has a larger picture and the same controls, with the acts, and the rules in place of their button", async () => {

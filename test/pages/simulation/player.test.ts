@@ -11,12 +11,12 @@ import {
   showDiagram,
   tool,
   transport,
-} from "../../e2e/panels";
-import { sharedBrowser } from "../../editor/browser";
-import { openPlayer } from "../../player/open";
+} from "#test/e2e/panels";
+import { sharedBrowser } from "#test/editor/browser";
+import { openPlayer } from "../player/open";
 import { go, openLab } from "../lab-page";
-import { findLab } from "../../../src/labs/index";
-import { step } from "../../editor/step";
+import { findLab } from "#simulations/index";
+import { step } from "#test/editor/step";
 
 /** The narrowest wide layout, and a single column above and below the last breakpoint. */
 const widths = [880, 600, 376] as const;

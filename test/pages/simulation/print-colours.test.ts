@@ -1,11 +1,11 @@
 // Drawings are laid out and written to files without a browser, so their colours and widths must agree with the page's.
 import { expect, onTestFinished, test } from "vitest";
-import { type Hue, mix, pale, themeColour } from "../../../src/views/draw/colours";
-import { printColour, printHues } from "../../../src/views/draw/print-colours";
-import { measureText } from "../../../src/views/draw/text-metrics";
-import { sharedBrowser } from "../../editor/browser";
-import { step } from "../../editor/step";
-import { wear } from "../../player/colours";
+import { type Hue, mix, pale, themeColour } from "#simulator/views/draw/colours";
+import { printColour, printHues } from "#simulator/views/draw/print-colours";
+import { measureText } from "#simulator/views/draw/text-metrics";
+import { sharedBrowser } from "#test/editor/browser";
+import { step } from "#test/editor/step";
+import { wear } from "../player/colours";
 import { openBareLab } from "../bare-lab";
 
 const themes = [

@@ -1,7 +1,7 @@
 // “In code”, from the built excerpts to the copy in the workspace.
 import { expect, test } from "vitest";
-import { eventually, sidePanel } from "../../e2e/panels";
-import { takePicture } from "../../editor/picture";
+import { eventually, sidePanel } from "#test/e2e/panels";
+import { takePicture } from "#test/editor/picture";
 import { startEditor } from "../joined";
 
 test("a rule shows its lines, with its condition marked, and opens a copy", async () => {

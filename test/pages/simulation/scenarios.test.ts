@@ -1,11 +1,11 @@
 // Tours the controls that every simulation shares, on a few unlike protocols. The pictures and texts of all the others
-// are checked in Node, under test/labs/common.
+// are checked in Node, under test/simulations/common.
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import type { Lab, Scenario } from "../../../src/lab-kit/lab";
-import { openingScenario } from "../../../src/lab-kit/settings";
-import { findLab } from "../../../src/labs/index";
-import { cursor, eventually, stage, everyTool, showDiagram, situation, sideNames, sidePanel } from "../../e2e/panels";
+import type { Lab, Scenario } from "#simulator/lab-kit/lab";
+import { openingScenario } from "#simulator/lab-kit/settings";
+import { findLab } from "#simulations/index";
+import { cursor, eventually, stage, everyTool, showDiagram, situation, sideNames, sidePanel } from "#test/e2e/panels";
 import { findings } from "../findings";
 import { go, openLab, shot, sizes } from "../lab-page";
 

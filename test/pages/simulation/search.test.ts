@@ -2,8 +2,8 @@
 // shortest counterexample.
 import type { Frame } from "playwright-core";
 import { expect, test } from "vitest";
-import { eventually, expectCursor, transport, breakRule, chooseScenario, tool } from "../../e2e/panels";
-import { WAIT_MS } from "../../editor/timeouts";
+import { eventually, expectCursor, transport, breakRule, chooseScenario, tool } from "#test/e2e/panels";
+import { WAIT_MS } from "#test/editor/timeouts";
 import { openLab, shot } from "../lab-page";
 
 interface Counted {

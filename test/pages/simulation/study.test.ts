@@ -1,18 +1,18 @@
 // The study panel: each chart's first screen, and what a reader can do with a chart.
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, describe, expect, onTestFinished, test } from "vitest";
-import { startProgram } from "../../../src/host/node/real-programs/start-program";
-import { withoutParts } from "../../../src/lab-kit/charts/study-parts";
-import { studies } from "../../../src/labs/index";
-import type { LabTarget } from "../../../src/wire/run";
-import { eventually } from "../../e2e/panels";
-import { runAxe } from "../../editor/axe";
-import { sharedBrowser } from "../../editor/browser";
-import { step } from "../../editor/step";
-import { wear } from "../../player/colours";
+import { startProgram } from "#programs/host/node/real-programs/start-program";
+import { withoutParts } from "#simulator/lab-kit/charts/study-parts";
+import { studies } from "#simulations/index";
+import type { LabTarget } from "#programs/wire/run";
+import { eventually } from "#test/e2e/panels";
+import { runAxe } from "#test/editor/axe";
+import { sharedBrowser } from "#test/editor/browser";
+import { step } from "#test/editor/step";
+import { wear } from "../player/colours";
 import { type BareLab, openBareLab } from "../bare-lab";
 import { sizes } from "../lab-page";
-import { oneIn } from "../../sample";
+import { oneIn } from "#test/support/sample";
 
 type Options = Parameters<typeof openBareLab>[1];
 

@@ -1,6 +1,6 @@
 // “Sweep a setting”: running a sweep, viewing its curve and table, opening one of its runs and stopping early.
 import { expect, test } from "vitest";
-import { eventually, toolSheet } from "../../e2e/panels";
+import { eventually, toolSheet } from "#test/e2e/panels";
 import { openLab, shot } from "../lab-page";
 
 test("a sweep shows a curve and a table, and can open one of its runs", async () => {

@@ -1,9 +1,9 @@
 // Runs 1,000 steps of the Synod with faults and returns a comparable result. It is bundled for the browser, so it must
 // not import the test runner. When a run ends early, the next seed continues.
-import { chooseBySeed, simulate } from "../../../src/kernel/step-choosers";
-import { traceHash } from "../../../src/kernel/recording";
-import { paxos } from "../../../src/labs/index";
-import { openScenario, setupFor } from "../../../src/lab-kit/settings";
+import { chooseBySeed, simulate } from "#simulator/kernel/step-choosers";
+import { traceHash } from "#simulator/kernel/recording";
+import { paxos } from "#simulations/index";
+import { openScenario, setupFor } from "#simulator/lab-kit/settings";
 
 export interface Thousand {
   readonly steps: number;

@@ -1,7 +1,7 @@
 // A turn in a real browser: the opening, the gestures and the clock. Its words are tested in Node.
 import type { Frame, Locator } from "playwright-core";
 import { expect, onTestFinished, test } from "vitest";
-import { findLab } from "../../../src/labs/index";
+import { findLab } from "#simulations/index";
 import {
   act,
   chooseScenario,
@@ -21,11 +21,11 @@ import {
   stage,
   tool,
   transport,
-} from "../../e2e/panels";
-import { panes } from "../../labs/play/live-problems";
+} from "#test/e2e/panels";
+import { panes } from "#test/simulations/play/live-problems";
 import { findings } from "../findings";
 import { go, openLab } from "../lab-page";
-import { step } from "../../editor/step";
+import { step } from "#test/editor/step";
 
 const raft = "lab=raft&scenario=one-command";
 const beside = { width: 560, height: 800 };

@@ -4,14 +4,14 @@ import { rmSync } from "node:fs";
 import { join } from "node:path";
 import type { ElementHandle } from "puppeteer-core";
 import { expect, onTestFinished, test } from "vitest";
-import { startPreviewServer } from "../../../src/site/preview-server";
-import { eventually } from "../../e2e/panels";
-import { isFirefoxAvailable, openFirefox } from "../../editor/firefox";
-import { projectRoot } from "../../editor/paths";
-import { step } from "../../editor/step";
-import { WAIT_MS } from "../../editor/timeouts";
-import { textOf } from "../../papers/read-pdf";
-import { siteProject } from "../../site-project";
+import { startPreviewServer } from "#programs/site/preview-server";
+import { eventually } from "#test/e2e/panels";
+import { isFirefoxAvailable, openFirefox } from "#test/editor/firefox";
+import { projectRoot } from "#test/editor/paths";
+import { step } from "#test/editor/step";
+import { WAIT_MS } from "#test/editor/timeouts";
+import { textOf } from "#test/support/papers/read-pdf";
+import { siteProject } from "#test/support/site-project";
 import { dragOverIntroduction, finishedText, printed, selectionStyle } from "../paper-parts";
 
 test.runIf(isFirefoxAvailable())("in Firefox, a member reads, plays, annotates, leads and prints", async () => {

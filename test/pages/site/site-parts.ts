@@ -3,7 +3,7 @@ import { createServer } from "node:http";
 import type { AddressInfo } from "node:net";
 import type { Frame, Page } from "playwright-core";
 import { onTestFinished } from "vitest";
-import { complaints, runAxe } from "../../editor/axe";
+import { complaints, runAxe } from "#test/editor/axe";
 import { lighthouseText } from "../lighthouse";
 
 const scenes = `## The tea

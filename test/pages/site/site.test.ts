@@ -5,11 +5,11 @@ import { join } from "node:path";
 import { gzipSync } from "node:zlib";
 import type { BrowserContextOptions, Page } from "playwright-core";
 import { afterAll, beforeAll, expect, onTestFinished, test } from "vitest";
-import { sum } from "../../../src/base/numbers";
-import { withCurlyQuotes } from "../../../src/reading/markdown/escape";
-import { readAnnotations } from "../../../src/reading/notes/notes-annotations";
-import { type PreviewServer, startPreviewServer } from "../../../src/site/preview-server";
-import { meetingFragment, pathFragment } from "../../../src/wire/site-links";
+import { sum } from "#base/numbers";
+import { withCurlyQuotes } from "#reading/markdown/escape";
+import { readAnnotations } from "#reading/notes/notes-annotations";
+import { type PreviewServer, startPreviewServer } from "#programs/site/preview-server";
+import { meetingFragment, pathFragment } from "#programs/wire/site-links";
 import {
   cursor,
   eventually,
@@ -18,13 +18,13 @@ import {
   showAllControls,
   simulationBeside,
   takeControls,
-} from "../../e2e/panels";
-import { sharedBrowser } from "../../editor/browser";
-import { projectRoot } from "../../editor/paths";
-import { WAIT_MS } from "../../editor/timeouts";
-import { keepFailure, takePicture } from "../../editor/picture";
-import { step } from "../../editor/step";
-import { seasonText, siteProject } from "../../site-project";
+} from "#test/e2e/panels";
+import { sharedBrowser } from "#test/editor/browser";
+import { projectRoot } from "#test/editor/paths";
+import { WAIT_MS } from "#test/editor/timeouts";
+import { keepFailure, takePicture } from "#test/editor/picture";
+import { step } from "#test/editor/step";
+import { seasonText, siteProject } from "#test/support/site-project";
 import {
   accessibilityOf,
   lampSession,
@@ -35,7 +35,7 @@ import {
   smallControls,
 } from "./site-parts";
 import { readAt } from "../guide/article-parts";
-import { currentPart, openGuidePart, openPart, openRow } from "../../e2e/path-bar";
+import { currentPart, openGuidePart, openPart, openRow } from "#test/e2e/path-bar";
 
 const project = siteProject();
 let preview: PreviewServer;

@@ -3,12 +3,12 @@ import { execFileSync } from "node:child_process";
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, beforeAll, describe, expect, test } from "vitest";
-import { type PreviewServer, startPreviewServer } from "../../../src/site/preview-server";
-import { projectRoot } from "../../editor/paths";
-import { WAIT_MS } from "../../editor/timeouts";
-import { step } from "../../editor/step";
-import { isWebKitAvailable, openWebKit, type WebKitPage } from "../../editor/webkit";
-import { siteProject } from "../../site-project";
+import { type PreviewServer, startPreviewServer } from "#programs/site/preview-server";
+import { projectRoot } from "#test/editor/paths";
+import { WAIT_MS } from "#test/editor/timeouts";
+import { step } from "#test/editor/step";
+import { isWebKitAvailable, openWebKit, type WebKitPage } from "#test/editor/webkit";
+import { siteProject } from "#test/support/site-project";
 import { dragOverIntroduction, printed, selectionStyle } from "../paper-parts";
 import { lampSession } from "./site-parts";
 

@@ -1,5 +1,5 @@
 // Earlier releases wrote a remark inside a plan's note, as `[text](beside:words-of-the-paper)`.
-import { collapseWhitespace, lettersAndDigits } from "../../../base/text";
+import { collapseWhitespace, lettersAndDigits } from "#base/text";
 import { readBlocks } from "../../markdown/block-model";
 import { readLinks } from "../../markdown/inline-model";
 import { replaceSpans, sliceOf } from "../../markdown/spans";

@@ -1,0 +1,79 @@
+// `site`: publishes seasons as a static website.
+import { existsSync } from "node:fs";
+import { join } from "node:path";
+import { createInterface } from "node:readline/promises";
+import { audiences } from "#reading/model/session";
+import { UsageError } from "./arguments";
+import { commandUsage } from "./help";
+import { moveCommand } from "./move-private";
+import type { OptionValues } from "./options";
+
+function printList(heading: string, lines: readonly string[]): void {
+  if (lines.length > 0) console.log([heading, ...lines.map((line) => `  - ${line}`), ""].join("\n"));
+}
+
+/** A season with fewer sessions is published within seconds. */
+const sessionsPerReport = 100;
+
+function printProgress(done: number, total: number): void {
+  if (done % sessionsPerReport === 0) console.error(`Prepared ${done} of ${total} sessions…`);
+}
+
+/** Ctrl+C and Ctrl+D count as a no. */
+async function confirm(question: string): Promise<boolean> {
+  const terminal = createInterface({ input: process.stdin, output: process.stdout, prompt: `${question} [y/N] ` });
+  terminal.prompt();
+  const { value: answer = "" } = (await terminal[Symbol.asyncIterator]().next()) as IteratorResult<string, undefined>;
+  terminal.close();
+  return /^\s*y(?:es)?\s*$/i.test(answer);
+}
+
+export async function siteCommand(options: OptionValues, folders: readonly string[]): Promise<number> {
+  const { out, serve, workflow } = options;
+  const audience = audiences.find((each) => each === options.audience);
+  if (options.audience !== undefined && !audience) throw new UsageError("--audience must be public or internal.");
+  if (options["move-private"] || options["undo-move"]) return moveCommand(options, folders, audience);
+  if (out === undefined || out === "")
+    throw new UsageError(`Name the website's folder with --out.\n${commandUsage("site")}`);
+  const publisher = await import("#programs/site/publishing");
+  const { prepareSite, recordAudience, startPreviewServer, workflowPath } = publisher;
+  const site = await prepareSite({
+    folders,
+    out,
+    audience,
+    runsSimulations: options["run-simulations"],
+    onProgress: printProgress,
+    installation: join(__dirname, ".."),
+  });
+  const objection = await publisher.objectionToPages(".", site.audience);
+  if (workflow && objection !== undefined) throw new Error(`${objection} Nothing was written.`);
+  printList(site.audience === "internal" ? "Goes on the internal site:" : "Will be public:", site.published);
+  printList("Not on the website:", site.withheld);
+  for (const { place, lines } of site.unseen) printList(`New text (${place}):`, lines);
+  for (const warning of site.warnings) console.error(warning);
+  if (options["dry-run"]) {
+    console.log("Nothing was written.");
+    return 0;
+  }
+  const isAttended = process.stdin.isTTY && process.stdout.isTTY;
+  if (isAttended && site.unseen.length > 0 && !(await confirm("Include the new text in the website?"))) {
+    console.log("Nothing was written.");
+    return 1;
+  }
+  if (audience) await recordAudience(folders, audience);
+  console.log(await site.write());
+  if (workflow) {
+    await publisher.writeWorkflow(".", folders, out);
+    console.log(
+      `Wrote ${workflowPath}. Commit it with ${out}, and set the repository's Pages source to GitHub Actions.`,
+    );
+  } else if (objection === undefined && existsSync(".git") && !existsSync(workflowPath)) {
+    console.log("To deploy the site to GitHub Pages on every push, run this command again with --workflow.");
+  }
+  for (const message of await publisher.keepOutOfGit(folders)) console.error(message);
+  // The server keeps the process running.
+  console.log(
+    serve ? `Preview: ${(await startPreviewServer(out)).url} (Ctrl+C to stop)` : "To preview it, add --serve.",
+  );
+  return 0;
+}

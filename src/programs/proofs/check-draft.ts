@@ -1,0 +1,66 @@
+// Checks a simulation that a language model has drafted, by running it. The editor and `idsrg guide` both rely on this,
+// and on `reading/guide-check/draft-sources.ts`, which compares the draft's words with the paper.
+import { errorMessage } from "#base/errors";
+import { uniqueBy } from "#base/maps";
+import { traceHash } from "#simulator/kernel/recording";
+import { describeError, isSourceError } from "#simulator/lab-kit/source-error";
+import type { UserLab } from "#simulator/lab-kit/user-lab";
+import { type DraftProgress, type DraftReport, type NarratedScene, unrunnable } from "#reading/model/draft-report";
+import type { Scene } from "#reading/model/scene";
+import { checkRuns } from "./draft-runs";
+import { checkScene, missingSwitches } from "./draft-scenes";
+import { searchDraft } from "./draft-search";
+import { playScenario } from "./played-draft";
+
+const failure = (thrown: unknown): DraftReport =>
+  unrunnable(`The simulation does not run: ${isSourceError(thrown) ? describeError(thrown) : errorMessage(thrown)}`);
+
+/** Yields often, so that a watchdog can tell a long check from a hang. Never throws, even if `load` does. */
+export function* checkDraft(
+  load: () => UserLab,
+  scenes: readonly Scene[],
+): Generator<DraftProgress, DraftReport, void> {
+  let lab: UserLab | undefined;
+  try {
+    lab = load();
+    const check = checkLoaded(lab, scenes);
+    for (;;) {
+      const step = check.next();
+      // No verdict means anything once the sandbox has been destroyed.
+      if (lab.halted()) return failure(lab.halted());
+      if (step.done) return step.value;
+      yield step.value;
+    }
+  } catch (thrown) {
+    return failure(lab?.halted() ?? thrown);
+  }
+}
+
+/** The reader's page calls the code in another order than the check does, so its runs must not depend on that. */
+const scenarioHashes = (lab: UserLab): string =>
+  lab.scenarios.map((scenario) => traceHash(playScenario(lab, scenario).run)).join();
+
+function* checkLoaded(lab: UserLab, scenes: readonly Scene[]): Generator<DraftProgress, DraftReport, void> {
+  const runsAtFirst = scenarioHashes(lab);
+  const { findings: searched, counterexamples, ...facts } = yield* searchDraft(lab);
+  const inRuns = yield* checkRuns(lab, counterexamples, searched.length === 0);
+  const findings = [...searched, ...missingSwitches(lab, scenes), ...inRuns];
+  const hadThrown = lab.thrown() !== undefined;
+  const narrated: NarratedScene[] = [];
+  for (const [at, scene] of scenes.entries()) {
+    yield { stage: "pictures", states: 0 };
+    const { findings: own, narration } = checkScene(lab, scene);
+    findings.push(...own.map((finding) => ({ ...finding, scene: at })));
+    narrated.push(narration);
+  }
+  const thrown = lab.thrown();
+  if (thrown && !hadThrown) findings.push({ message: `In a remark's run, the code throws: ${describeError(thrown)}` });
+  if (scenarioHashes(lab) !== runsAtFirst)
+    findings.push({ message: "The simulation behaves differently each time. Keep no variable outside the nodes." });
+  const warning = lab.warning();
+  if (warning !== undefined) findings.push({ message: warning, isCosmetic: true });
+  return {
+    findings: uniqueBy(findings, ({ message, scene, isCosmetic }) => (isCosmetic ? message : `${scene} ${message}`)),
+    facts: { ...facts, title: lab.title, summary: lab.summary, simplifications: lab.simplifications, scenes: narrated },
+  };
+}

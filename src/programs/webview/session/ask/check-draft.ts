@@ -1,0 +1,62 @@
+// Checks a drafted simulation in a worker, in which its code runs in the sandbox.
+import { type DraftJob, type DraftProgress, type DraftReport, unrunnable } from "#reading/model/draft-report";
+import { importWithRetry } from "../../platform/import-with-retry";
+import { startWorker } from "../../platform/start-worker";
+import { compileDraft } from "../../player/code/lab-code";
+import { describeProblem, workerScript } from "../../player/code/user-code";
+import type { WorkerMessage } from "../../player/code/worker-messages";
+
+interface Options {
+  readonly signal: AbortSignal;
+  readonly onProgress: (progress: DraftProgress) => void;
+}
+
+/** The sandbox stops a function that hangs, so these limits catch code that is merely slow in every call. */
+const silenceSecondsMax = 30;
+const secondsMax = 180;
+
+/** A draft that cannot be run gets a finding. Rejects only if `signal` aborts, or if the worker cannot be started. */
+export async function checkDraft(
+  { lab, source, scenes }: DraftJob,
+  { signal, onProgress }: Options,
+): Promise<DraftReport> {
+  onProgress({ stage: "loading", states: 0 });
+  const compiled = await compileDraft(lab, source);
+  signal.throwIfAborted();
+  if ("problem" in compiled) return unrunnable(`The simulation does not compile: ${describeProblem(compiled.problem)}`);
+  const { default: bundle } = await importWithRetry<{ readonly default: () => unknown }>("draft-check.js");
+  const script = await workerScript(compiled.code, String(bundle), "serveDraftCheck");
+  signal.throwIfAborted();
+  let cleanUp = (): void => undefined;
+  const report = new Promise<DraftReport>((resolve, reject) => {
+    const { worker, stop } = startWorker(script, (message) => reject(new Error(message)));
+    const giveUpAfter = (seconds: number) =>
+      setTimeout(
+        () =>
+          resolve(
+            unrunnable(
+              `The check was stopped after ${seconds} s. Make the handlers and the picture do less work, and the search smaller.`,
+            ),
+          ),
+        seconds * 1000,
+      );
+    const deadline = giveUpAfter(secondsMax);
+    let silence = giveUpAfter(silenceSecondsMax);
+    const abort = (): void => reject(signal.reason as Error);
+    signal.addEventListener("abort", abort);
+    cleanUp = () => {
+      clearTimeout(deadline);
+      clearTimeout(silence);
+      signal.removeEventListener("abort", abort);
+      stop();
+    };
+    worker.addEventListener("message", ({ data }: MessageEvent<WorkerMessage<DraftProgress, DraftReport>>) => {
+      if (data.kind !== "progress") return resolve(data.kind === "done" ? data.result : unrunnable(data.why));
+      clearTimeout(silence);
+      silence = giveUpAfter(silenceSecondsMax);
+      onProgress(data.progress);
+    });
+    worker.postMessage(scenes);
+  });
+  return await report.finally(() => cleanUp());
+}

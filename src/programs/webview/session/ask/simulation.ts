@@ -1,0 +1,72 @@
+// "Simulate this paper": has a model draft a simulation, checks it, and adds it to the paper's commentary.
+import { uniqueBy } from "#base/maps";
+import type { Route } from "#reading/ask/conversation";
+import type { SimulationChange, SimulationProgress } from "#reading/ask/simulation-task";
+import type { Prepared } from "#reading/ask/task";
+import type { TextSpan } from "#reading/anchors/searchable-text";
+import { lineOfText } from "#reading/anchors/page-words";
+import { importWithRetry } from "../../platform/import-with-retry";
+import { createStore } from "../../platform/store";
+import { announceUnseen } from "../../ui/status";
+import { Conversation } from "./conversation";
+import type { SimulationStatus, SimulationWork } from "./conversations";
+import { drawCrops } from "./crops";
+import { type ExplainProps, loadPaperToExplain } from "./paper-to-explain";
+import type * as Drafting from "./prepare-simulation";
+
+interface Options {
+  readonly route?: Route;
+  /** Without it, the model chooses what to simulate. */
+  readonly passage?: TextSpan | undefined;
+}
+
+/** Does nothing if a simulation of this paper is already being written. */
+export function writeSimulation(props: ExplainProps, { route = "usual", passage }: Options = {}): void {
+  const reading = props.reading.id;
+  const { editor, conversations } = props.host;
+  const { simulations } = conversations;
+  if (!editor || simulations.state.has(reading)) return;
+  const status = createStore<SimulationStatus, SimulationStatus>({}, (_, next) => next);
+  let paper: Awaited<ReturnType<typeof loadPaperToExplain>>;
+  const prepare = async (
+    progress: SimulationProgress,
+    signal: AbortSignal,
+  ): Promise<Prepared<SimulationProgress, SimulationChange>> => {
+    paper = await loadPaperToExplain(props);
+    if (!paper) return { kind: "private" };
+    const { prepareSimulation, checkDraft } = await importWithRetry<typeof Drafting>("drafting.js");
+    const reports = paper.remarks.flatMap(({ remark }) => remark.simulation ?? []);
+    const simulated = uniqueBy(reports, ({ lab }) => lab).map(({ summary }) => lineOfText(summary));
+    return prepareSimulation({ ...paper, passage, simulated }, progress, (job) => {
+      status.dispatch({ check: { stage: "loading", states: 0 } });
+      const checking = checkDraft(job, { signal, onProgress: (check) => status.dispatch({ check }) });
+      return checking.finally(() => status.dispatch({}));
+    });
+  };
+  const save = async ([change]: readonly SimulationChange[]): Promise<void> => {
+    if (change?.kind === "no protocol") {
+      await editor("recordNoProtocol", { reading, reason: change.reason });
+      announceUnseen(change.reason);
+    } else if (change) {
+      const { lab } = await editor("addSimulation", { reading, ...change.addition });
+      status.dispatch({ arrival: { ...change.arrival, lab } });
+      announceUnseen("The simulation is ready.");
+    }
+  };
+  const conversation: SimulationWork["conversation"] = new Conversation(props.host, {
+    start: { model: "", stage: "write", repairs: 0 },
+    prepare,
+    save,
+    draw: (crops) => drawCrops(crops, paper?.source),
+  });
+  const work = { conversation, status };
+  const leaveIfDone = (): void => {
+    const { phase, unsaved } = conversation.state;
+    const isDone = phase.kind === "idle" && unsaved.length === 0 && !status.state.arrival;
+    if (isDone && simulations.state.get(reading) === work) simulations.dispatch([reading]);
+  };
+  conversation.subscribe(leaveIfDone);
+  status.subscribe(leaveIfDone);
+  conversation.dispatch({ kind: "ask", route });
+  simulations.dispatch([reading, work]);
+}

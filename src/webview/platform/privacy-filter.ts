@@ -1,7 +1,0 @@
-// The entry point of the bundle that decides what a page may export. It holds the Markdown parser, which most visits
-// never need.
-export { selectNotes } from "../../reading/export/note-selections";
-export { toPlainText } from "../../reading/export/plain-text";
-export { publicBrief } from "../../reading/export/public-brief";
-export { sharedQuestions } from "../../reading/meeting/shared-questions";
-export { allPublished } from "../../reading/publishing/withheld-passages";

@@ -1,8 +1,0 @@
-// Presents a recorded run through the public API that a simulation's own code sees.
-import type { Recording } from "../../src/kernel/recording";
-import type { Trace, Types } from "../../src/lab-kit/contract/contract";
-import { PublicTrace } from "../../src/lab-kit/public/traces";
-
-export const publicTrace = <T extends Types>(
-  run: Pick<Recording<unknown, unknown, unknown>, "events" | "worlds">,
-): Trace<T> => new PublicTrace(run as ConstructorParameters<typeof PublicTrace>[0]) as unknown as Trace<T>;

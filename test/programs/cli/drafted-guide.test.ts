@@ -1,0 +1,54 @@
+// `idsrg guide` holds a drafted guide's simulation to the same check as the editor's drafts.
+import { spawnSync } from "node:child_process";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { tandemPdf, tandemSource, tandemTitle } from "#test/support/drafted-simulation";
+import { folderWith } from "../site/publishable";
+
+const cli = join(import.meta.dirname, "../../../dist/cli.js");
+
+const guide = `---
+id: tandem
+title: Tandem
+drafted: assistant
+readings: [{ id: paper, role: primary, kind: paper, title: "${tandemTitle}", authors: [], remarks: remarks/tandem.md }]
+---
+`;
+
+const remarks = `> [Why wait?](lab:tandem/crash#resold)
+
+> It confirms a sale to the client [only after the backup has acknowledged](rule:tandem/waitForBackup "Ann waits / Ann is sold it too")
+
+The paper calls this “a read lease on the seat”.
+`;
+
+function idsrgGuide(source: string, ...options: readonly string[]) {
+  const cwd = folderWith({
+    "paper.pdf": tandemPdf(),
+    "sessions/tandem/guide.md": source,
+    "sessions/tandem/tandem.lab.ts": tandemSource,
+    "sessions/tandem/remarks/tandem.md": remarks,
+  });
+  return spawnSync(process.execPath, [cli, "guide", "sessions/tandem/guide.md", ...options], { cwd, encoding: "utf8" });
+}
+
+it("reports the faults of a drafted simulation, each in its file", () => {
+  const { status, stdout } = idsrgGuide(guide, "--pdf", "paper.pdf");
+  expect([status, stdout.match(/.*: error: .{28}/g)]).toEqual([
+    1,
+    [
+      "sessions/tandem/remarks/tandem.md:1:1: error: The quotation “a read lease ",
+      "sessions/tandem/tandem.lab.ts:1:1: error: The rule “refuseOld” needs a",
+    ],
+  ]);
+});
+
+it("leaves a guide that a person has reviewed to the ordinary checks", () => {
+  expect(idsrgGuide(guide.replace("drafted: assistant\n", ""), "--pdf", "paper.pdf").status).toBe(0);
+});
+
+it("prints the remarks of a guide that has no article", () => {
+  expect(idsrgGuide(guide, "--article").stdout).toMatch(
+    /## Remarks[^]*read lease[^]*┌ Why wait\?[^]*┌ Crossed out: only after/,
+  );
+});

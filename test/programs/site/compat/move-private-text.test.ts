@@ -1,0 +1,121 @@
+// The one move that an existing season needs. Words that start with "qq" were withheld by 0.13, and "zz" published.
+import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { join } from "node:path";
+import { expect, it } from "vitest";
+import { readMinutes } from "#reading/minutes/minutes";
+import { readNotes } from "#reading/notes/notes";
+import { undoMove } from "#programs/site/publishing";
+import { readSeasonFolder } from "#programs/site/read-season-folder";
+import { clubFolder, type Files, reading, registry, season, session } from "../club-folder";
+import { moveLosingNothing, publishable } from "../publishable";
+
+const body = `## Agenda
+
+- zzwelcome
+- qqann is leaving #private
+
+zzpen. %% qqbo has not read it. %% See [it](#qqrent-costs).
+
+## qqrent costs #private
+
+qqoverdue
+
+## Joining
+
+qqdial in at https://zoom.us/j/5551234567
+
+## Minutes
+
+<!-- point: s1.members.1 -->
+### zzwhy?
+
+- qqminute
+- qqaside #private
+
+## Discussion
+
+::: point s1.members.1
+zzwhy?
+:::
+
+::: point s1.members.2
+qqwhen? #private
+:::`;
+
+const files: Files = {
+  "season.md": season('where: "zzroom, https://calls.example/qqroom"', "zzabout <!-- qqtodo -->\n"),
+  "1-a.md": session(1, body, reading("tides") + reading("qqdraft", 'title: "qqdraft #private"')),
+  "2-b.md": session(2, "qqwhole\n\n---\n\n#private"),
+  "questions/s1.members.x.md": "::: point s1.members.x under=s1.members.2\nqqfollow?\n:::\n",
+  "../ideas.yaml": '- id: a\n  title: "qqidea #private"\n',
+};
+
+const wordsIn = (text: string, start: string): readonly string[] =>
+  [...new Set(text.match(new RegExp(`${start}[a-z]+`, "g")))].toSorted();
+
+const contentsOf = (folder: string): Files =>
+  Object.fromEntries(
+    readdirSync(join(folder, ".."), { recursive: true, encoding: "utf8" })
+      .filter((path) => /\.(?:md|yaml)$/.test(path))
+      .map((path) => [path, readFileSync(join(folder, "..", path), "utf8")]),
+  );
+
+it("publishes what 0.13 did, and nothing that it withheld", async () => {
+  const folder = clubFolder(files);
+  await expect(publishable(folder)).rejects.toThrow("--move-private");
+  const moved = await moveLosingNothing(folder);
+  expect(wordsIn((await publishable(folder)).text, "(?:qq|zz)")).toEqual(wordsIn(JSON.stringify(files), "zz"));
+  expect(moved.find(({ path }) => path.endsWith("1-a.md") && !path.includes("minutes"))).toBeDefined();
+  expect(readFileSync(join(folder, "../ideas.yaml"), "utf8")).not.toContain("qq");
+  expect(await moveLosingNothing(folder)).toEqual([]);
+});
+
+it("still shows its owner every part in place, with the notes on it", async () => {
+  const folder = clubFolder(files);
+  const own = async () => (await readSeasonFolder(folder, registry)).season.sessions[0]!;
+  const before = await own();
+  await moveLosingNothing(folder);
+  const after = await own();
+  const parts = ({ readings, points, body: text }: typeof before) => [
+    readings.map(({ title }) => title),
+    points.map(({ id }) => id),
+    readMinutes(text, before.points),
+    text.slice(0, text.indexOf("## Joining")),
+  ];
+  expect([after.doubts, parts(after)]).toEqual([undefined, parts(before)]);
+  const anchors = JSON.stringify({ version: 1, anchors: { "n-1": { point: "s1.members.2" } } });
+  const notesOn = (each: typeof before) => readNotes("# Notes\n\n## Note ^n-1\n\nMine.\n", anchors, each).notes;
+  expect(notesOn(after)).toEqual(notesOn(before));
+});
+
+it("gives the minutes a file of their own, which an internal site publishes", async () => {
+  const folder = clubFolder(files);
+  await moveLosingNothing(folder);
+  expect(wordsIn(readFileSync(join(folder, "members-only/minutes/1-a.md"), "utf8"), "qq")).toEqual(["qqminute"]);
+  expect(wordsIn((await publishable(folder, "internal")).text, "qq")).toEqual(["qqminute"]);
+});
+
+it("can be undone, byte for byte", async () => {
+  const folder = clubFolder({ ...files, "1-a.md": files["1-a.md"]!.replaceAll("\n", "\r\n") });
+  const before = contentsOf(folder);
+  await moveLosingNothing(folder);
+  expect(contentsOf(folder)).not.toEqual(before);
+  undoMove(folder);
+  expect(contentsOf(folder)).toEqual(before);
+  expect(() => undoMove(folder)).toThrow("no move to undo");
+});
+
+it("undoes nothing once a file has been edited", async () => {
+  const folder = clubFolder(files);
+  await moveLosingNothing(folder);
+  writeFileSync(join(folder, "1-a.md"), session(1, "New words."));
+  const before = contentsOf(folder);
+  expect(() => undoMove(folder)).toThrow("has changed it");
+  expect(contentsOf(folder)).toEqual(before);
+});
+
+it("leaves a season without private text alone, with its answers and its links", async () => {
+  const text = "## Plan\n\nJoin https://discord.gg/abcdefg <!-- public -->\n\nSee [[1-a#Plan]].";
+  const folder = clubFolder({ "1-a.md": session(1, text) });
+  expect([await moveLosingNothing(folder), existsSync(join(folder, "members-only"))]).toEqual([[], false]);
+});

@@ -1,0 +1,63 @@
+// Runs the publisher up to the point where it would render pages, which needs a build only to read a PDF.
+import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
+import { dirname, join } from "node:path";
+import { expect, onTestFinished } from "vitest";
+import { decodeText } from "#reading/decode-text";
+import { DoubtError } from "#programs/site/doubts";
+import { movePrivateText, recordAudience } from "#programs/site/publishing";
+import { redactSeason } from "#programs/site/private-text";
+import { publishableSeason } from "#programs/site/public-season";
+import { pdfCleaner } from "#programs/site/published-pdf";
+import { createLabRegistry } from "#programs/site/read-labs";
+import { readSeasonFolder } from "#programs/site/read-season-folder";
+import { projectRoot } from "#test/editor/paths";
+
+export const paperRules = { cleanPdf: pdfCleaner(projectRoot), closed: [] };
+
+/** Returns a temporary folder with these files. */
+export function folderWith(files: Readonly<Record<string, string | Uint8Array>>): string {
+  const root = mkdtempSync(join(tmpdir(), "idsrg-project-"));
+  onTestFinished(() => rmSync(root, { recursive: true }));
+  for (const [path, content] of Object.entries(files)) {
+    mkdirSync(dirname(join(root, path)), { recursive: true });
+    writeFileSync(join(root, path), content);
+  }
+  return root;
+}
+
+/** Omits the record from which a move is undone, because that holds every old text. */
+const wordsUnder = (folder: string): ReadonlySet<string> =>
+  new Set(
+    readdirSync(folder, { recursive: true, encoding: "utf8" })
+      .filter((path) => /\.(?:md|txt|csv|tsv|yaml)$/i.test(path))
+      .flatMap((path) => decodeText(readFileSync(join(folder, path))).match(/[\p{L}\p{N}]+/gu) ?? []),
+  );
+
+/** Runs Move Private Text on a season, and fails if any word is in no file afterwards. */
+export async function moveLosingNothing(folder: string, now?: number) {
+  const before = wordsUnder(dirname(folder));
+  const moved = await movePrivateText(folder, now);
+  expect([...before.difference(wordsUnder(dirname(folder)))]).toEqual([]);
+  return moved;
+}
+
+/** For a season that was written for 0.13. */
+export async function publishableAfterMove(folder: string, audience: "public" | "internal" = "public") {
+  await recordAudience([folder], audience);
+  await moveLosingNothing(folder, Date.UTC(2027, 0));
+  return publishable(folder, audience);
+}
+
+/** Throws at a doubt. `text` is all that a page could show. */
+export async function publishable(folder: string, audience: "public" | "internal" = "public") {
+  const registry = createLabRegistry([]);
+  const source = await readSeasonFolder(folder, registry);
+  if (source.errors.length > 0) throw new Error(source.errors.join("\n"));
+  const redacted = redactSeason(source, audience, registry, Date.UTC(2027, 0));
+  if (redacted.doubts.length > 0) throw new DoubtError(redacted.doubts);
+  const site = await publishableSeason(redacted, registry, [], paperRules);
+  const { season, notes, about } = site.content;
+  const text = JSON.stringify([season, [...notes], about, site.copies().map(([, bytes]) => String(bytes))]);
+  return { ...site, redacted, text };
+}

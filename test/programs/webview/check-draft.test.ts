@@ -1,0 +1,67 @@
+// The page's side of a draft's check: its progress, its watchdog and Stop. The worker is a stand-in.
+import { afterEach, beforeEach, expect, it, vi } from "vitest";
+import { checkDraft } from "#programs/webview/session/ask/check-draft";
+
+const { worker, stop, compileDraft } = vi.hoisted(() => ({
+  worker: Object.assign(new EventTarget(), { postMessage: () => undefined }),
+  stop: vi.fn<() => void>(),
+  compileDraft: vi.fn<() => Promise<object>>(),
+}));
+vi.mock("#programs/webview/platform/start-worker", () => ({ startWorker: () => ({ worker, stop }) }));
+vi.mock("#programs/webview/platform/import-with-retry", () => ({ importWithRetry: async () => ({ default: "" }) }));
+vi.mock("#programs/webview/player/code/lab-code", () => ({ compileDraft }));
+
+beforeEach(() => {
+  vi.useFakeTimers();
+  stop.mockClear();
+  compileDraft.mockResolvedValue({ code: { lab: "sim", version: 1, code: "" } });
+});
+afterEach(() => vi.useRealTimers());
+
+const post = (data: object): boolean => worker.dispatchEvent(new MessageEvent("message", { data }));
+const progress = { kind: "progress", progress: { stage: "safety", states: 7 } };
+
+async function start() {
+  const controller = new AbortController();
+  const onProgress = vi.fn<() => void>();
+  const report = checkDraft({ lab: "sim", source: "", scenes: [] }, { signal: controller.signal, onProgress });
+  await vi.advanceTimersByTimeAsync(0);
+  return { controller, onProgress, report };
+}
+
+const finding = (pattern: RegExp) => ({ findings: [{ message: expect.stringMatching(pattern) }], facts: undefined });
+
+it("passes on the worker's progress and its report, and leaves nothing running", async () => {
+  const { onProgress, report } = await start();
+  post(progress);
+  post({ kind: "done", result: { findings: [] } });
+  expect(await report).toEqual({ findings: [] });
+  expect(onProgress).toHaveBeenLastCalledWith(progress.progress);
+  expect([stop.mock.calls.length, vi.getTimerCount()]).toEqual([1, 0]);
+});
+
+it.each([
+  ["falls silent", 0, /after 30 s/],
+  ["never finishes", 9, /after 180 s/],
+])("terminates a worker that %s, and blames the draft", async (_, beats, message) => {
+  const { report } = await start();
+  for (let beat = 0; beat < beats; beat++) {
+    post(progress);
+    await vi.advanceTimersByTimeAsync(20_000);
+  }
+  await vi.advanceTimersByTimeAsync(30_000);
+  expect(await report).toEqual(finding(message));
+  expect(stop).toHaveBeenCalledOnce();
+});
+
+it("terminates the worker when the reader stops", async () => {
+  const { controller, report } = await start();
+  controller.abort(new Error("Stopped"));
+  await expect(report).rejects.toThrow("Stopped");
+  expect(stop).toHaveBeenCalledOnce();
+});
+
+it("reports a compiler's error with its line", async () => {
+  compileDraft.mockResolvedValue({ problem: { reason: "Unexpected token", place: { path: "sim.lab.ts", line: 4 } } });
+  expect(await (await start()).report).toEqual(finding(/does not compile: sim\.lab\.ts, line 4: Unexpected token/));
+});

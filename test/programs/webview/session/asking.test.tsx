@@ -1,0 +1,322 @@
+// The answer pane, with the real notes and a stand-in for the editor: what it sends, and where it saves the answer.
+import { render } from "preact";
+import { expect, test } from "vitest";
+import { turnsIn, withAnswer, withFollowUp } from "#reading/model/asked-question";
+import { NoteService } from "#programs/webview/notes/note-service";
+import { visibleNotes } from "#programs/webview/notes/notes-state";
+import type { PaneQuestion } from "#programs/webview/pane/state";
+import { createStore } from "#programs/webview/platform/store";
+import { AnswerPane, type AnswerProps } from "#programs/webview/session/ask/answer-pane.tsx";
+import { PageConversations } from "#programs/webview/pages/session/page-conversations";
+import { passageOf } from "#programs/webview/session/ask/answer-source";
+import { consentKeyOf } from "#programs/webview/session/ask/consent";
+import { openQuestion } from "#programs/webview/session/ask/question";
+import { browserNotes } from "#programs/webview/site/browser-notes";
+import type { Note } from "#programs/wire/note";
+import { fake } from "#test/support/stand-in/fake";
+import { MemoryStorage, openTab } from "../drafts/memory-storage";
+import { control, controlNames, focusedName, openUser, settle } from "../user";
+
+let lastId = 0;
+const noteOf = (fields: Partial<Note>): Note => ({
+  id: `n-${++lastId}`,
+  kind: "question",
+  done: false,
+  target: { session: "" },
+  body: "Why?",
+  created: "",
+  modified: "",
+  ...fields,
+});
+const answered = (question: string, text = "It expires."): string => withAnswer(question, { model: "Oracle", text });
+
+function openSession(notes: readonly Note[], verdict = {}) {
+  const copied: string[] = [];
+  const clipboard = { writeText: async (text: string) => void copied.push(text) };
+  const user = openUser("", { navigator: { platform: "Linux", clipboard } });
+  const saved = browserNotes("page", () => {}, new MemoryStorage({ "idsrg page notes": JSON.stringify(notes) }));
+  const drafts = openTab(new MemoryStorage());
+  const service = new NoteService({
+    drafts,
+    announce: () => {},
+    send: async ({ change }) => ({ note: saved.change(change) }),
+  });
+  service.start(notes);
+  const sent: string[] = [];
+  const consents = new Map<string, string>();
+  const models = [{ id: "oracle", name: "Oracle", vendor: "stand-in", maxInputTokens: 100_000 }];
+  const handlers: Record<string, (params: { paper: string; id: string; messages: { text: string }[] }) => unknown> = {
+    isPrivateQuestion: () => ({ isPrivate: false, ...verdict }),
+    languageModels: ({ paper }) => ({ models, allowed: consents.get(paper) }),
+    allowModel: ({ paper, id }) => consents.set(paper, id),
+    askModel: ({ messages }) => sent.push(messages.map(({ text }) => text).join()),
+  };
+  const question = createStore<PaneQuestion | undefined, PaneQuestion | undefined>(undefined, (_, next) => next);
+  const conversations = new PageConversations();
+  const papers = new Map<string, unknown>();
+  const host = {
+    conversations,
+    drafts,
+    asking: () => ({ prepare: () => {} }),
+    notes: service,
+    notesView: { positionOf: () => undefined },
+    pane: { question, store: createStore({}, (state) => state), passage: { state: undefined } },
+    papers: { loads: createStore(papers, (state) => state), open: async () => ({}) },
+    call: async () => ({ items: [], context: [] }),
+    editor: async (name: string, params: never) => handlers[name]?.(params),
+  };
+  const open = async (note: Note, sends = true, session = "one", title = "Leases"): Promise<HTMLElement> => {
+    question.dispatch({ note, sends });
+    const path = { session, readings: [], related: [{ id: "island", title }], scenes: [], topics: [], casts: {} };
+    const props = { host, path, asked: question.state, place: "guide" } as unknown as AnswerProps;
+    openQuestion(conversations.questions, props.host, props.path, props.asked);
+    const root = await user.show(<AnswerPane {...props} question={conversations.questions.state.get(note.id)!} />);
+    await settle();
+    return root;
+  };
+  const act = async (name: string): Promise<void> => {
+    await user.click(name);
+    await settle();
+  };
+  return {
+    ...user,
+    act,
+    open,
+    copied,
+    models,
+    papers,
+    sent,
+    question,
+    close: (root: HTMLElement) => settle(() => render(null, root)),
+    begin: (text: string) => settle(() => conversations.receivers.forEach((receive) => receive({ text }))),
+    receive: (text = "Because.") =>
+      settle(() => conversations.receivers.forEach((receive) => receive({ text, end: { model: "Oracle" } }))),
+    edit: async ({ id }: Note, body: string) => {
+      await settle(() => service.submit({ kind: "edit", id, fields: { body } }));
+      await settle();
+    },
+    notes: () => visibleNotes(service.state),
+  };
+}
+
+const allow = "Allow for this paper";
+
+test.each([
+  ["Why?", "Why?"],
+  ["Explain this", undefined],
+])("the question %j on the session's own text goes without its passage, if at all", async (body, sent) => {
+  const note = noteOf({ body, target: { session: "", quote: { exact: "Zq own", prefix: "", suffix: "", start: 0 } } });
+  const page = openSession([note], { isOnOwnProse: true });
+  const pane = await page.open(note);
+  if (controlNames(pane).includes(allow)) await page.act(allow);
+  expect(page.sent.map((request) => /<question>\n(.*)/.exec(request)?.[1])).toEqual(sent ? [sent] : []);
+  expect(page.sent.join()).not.toContain("Zq");
+});
+
+test.each([
+  ["Leases for Harbours", true],
+  ["Leases for Harbours %%Zq is reviewing it%%", false],
+])("the reading's title %j is sent: %s", async (title, isSent) => {
+  const note = noteOf({ citation: { reading: "island", page: "1", quotation: "a lease" } });
+  const page = openSession([note]);
+  await page.open(note, true, "one", title);
+  await page.act(allow);
+  expect(page.sent.map((request) => request.includes(title))).toEqual([isSent]);
+});
+
+test.each(["Why? %%Zq%%", withFollowUp(answered("Why?", "It expires. <!-- Zq -->"), "When?")])(
+  "nothing is sent for %j",
+  async (body) => {
+    const note = noteOf({ body });
+    expect((await openSession([note]).open(note)).textContent).toContain("is private");
+  },
+);
+
+test.each([
+  [allow, []],
+  ["Use a chat instead", ["Use a chat instead"]],
+])("a question that becomes private is not sent after “%s” was offered", async (_, before) => {
+  const note = noteOf({});
+  const page = openSession([note]);
+  const pane = await page.open(note);
+  for (const name of before) await page.act(name);
+  await page.edit(note, "Why? #private");
+  if (before.length === 0) await page.act(allow);
+  expect([page.sent, controlNames(pane).includes("Copy the request")]).toEqual([[], false]);
+  expect(pane.textContent).toContain("is private");
+});
+
+test("consent for a session without a paper does not cover another", async () => {
+  const [first, second] = [noteOf({}), noteOf({})];
+  const page = openSession([first, second]);
+  const pane = await page.open(first);
+  await page.act(allow);
+  await page.close(pane);
+  expect(controlNames(await page.open(second, true, "two"))).toContain(allow);
+  expect(page.sent).toHaveLength(1);
+});
+
+test("another member's answer is shown as theirs, and takes no follow-up", async () => {
+  const theirs = noteOf({ author: "ada", audience: "group", body: answered("Why?", "Hers.") });
+  const page = openSession([theirs, noteOf({ body: answered("Why?", "Mine.") })]);
+  const pane = await page.open(theirs, false);
+  expect(pane.textContent).toContain("Hers.");
+  expect(controlNames(pane)).not.toContain("Ask a follow-up");
+});
+
+test("“Explain this” on another area of the page does not reopen the first one's answer", async () => {
+  const at = (top: number) => ({
+    reading: "island",
+    page: "1",
+    quotation: "",
+    area: { left: 0, bottom: top - 50, right: 90, top },
+  });
+  const page = openSession([noteOf({ body: answered("Explain this"), citation: at(700) })]);
+  const textFor = async (top: number) =>
+    (await page.open(noteOf({ body: "Explain this", citation: at(top) }))).textContent;
+  expect(await textFor(700)).toContain("It expires.");
+  expect(await textFor(300)).not.toContain("It expires.");
+});
+
+test.each([
+  ["Figure 3: Recovery time", "Figure 3: Recovery time"],
+  ["This solution has three properties", ""],
+])("an area near “%s” is described as “%s”", (text, passage) => {
+  const area = { left: 0, bottom: 0, right: 90, top: 50 };
+  const citation = { reading: "island", page: "1", quotation: "", area, landmark: { text, left: 0, top: 0 } };
+  expect(passageOf(noteOf({ citation }), fake({}))).toBe(passage);
+});
+
+test("an answer keeps its follow-up, even if that was undone meanwhile", async () => {
+  const note = noteOf({ body: withFollowUp(answered("Why?"), "When?") });
+  const page = openSession([note]);
+  await page.open(note);
+  await page.act(allow);
+  await page.edit(note, answered("Why?"));
+  await page.receive();
+  expect(page.notes().flatMap(({ body }) => turnsIn(body))).toMatchObject([
+    { question: "Why?" },
+    { question: "When?", answer: { text: "Because." } },
+  ]);
+});
+
+const questionsIn = (requests: readonly string[]) =>
+  requests.map((request) => /<question>\n([^]*)\n<\/question>/.exec(request)?.[1]);
+const listing = "Why does this fail?\n\n    lock(a)\n    lock(a)";
+
+test.each([
+  ["Why?\n\nZq reminds me of work", "Why?"],
+  ["Why?\nZq reminds me of work", "Why?"],
+  [listing, listing],
+])("an answer is copied, and %j is shown before it is asked again", async (written, kept) => {
+  const note = noteOf({ body: answered(written) });
+  const page = openSession([note]);
+  await page.open(note, false);
+  for (const name of ["Copy", "Ask again"]) await page.act(name);
+  expect([page.copied, page.sent, control("Text to send").value]).toEqual([["It expires."], [], written]);
+  await page.fill(kept, "Text to send");
+  for (const name of ["Send", allow]) await page.act(name);
+  await page.receive();
+  expect(questionsIn(page.sent)).toEqual([kept]);
+  expect(page.notes().flatMap(({ body }) => turnsIn(body))).toMatchObject([
+    { question: written, answer: { text: "Because." } },
+  ]);
+});
+
+test("a question that is made private while it is shown is not sent", async () => {
+  const note = noteOf({ body: answered(listing) });
+  const page = openSession([note]);
+  const pane = await page.open(note, false);
+  await page.act("Ask again");
+  await page.fill("Why? %%Zq%%", "Text to send");
+  await page.act("Send");
+  expect(pane.textContent).toContain("is private");
+});
+
+test.each([
+  ["Why?", "Ask again"],
+  ["Why?", "Try again"],
+  [listing, "Ask again"],
+])("after Stop, %j is sent as it was asked by “%s”, without the notes added since", async (body, button) => {
+  const note = noteOf({ body });
+  const page = openSession([note]);
+  await page.open(note);
+  await page.act(allow);
+  await page.begin("A lease expires. Its");
+  await page.act("Stop");
+  await page.edit(note, page.notes()[0]!.body.replace(body, `${body}\n\nZq reminds me of work`));
+  await page.act(button);
+  expect(questionsIn(page.sent)).toEqual([body, body]);
+});
+
+test("a follow-up goes without the notes below the first question", async () => {
+  const note = noteOf({ body: withFollowUp(answered("Why?\nZq reminds me of work"), "When?") });
+  const page = openSession([note]);
+  await page.open(note);
+  await page.act(allow);
+  expect(page.sent).toEqual([expect.stringContaining("<earlier-question>\nWhy?\n</earlier-question>")]);
+});
+
+test("consent covers pictures even if the first request has neither a picture nor the paper", async () => {
+  const note = noteOf({});
+  const page = openSession([note]);
+  Object.assign(page.models[0]!, { takesPictures: true });
+  expect((await page.open(note)).textContent).toContain("It also gets pictures");
+});
+
+test.each(["personal", "group"] as const)("text typed before the answer to a %s question stays", async (audience) => {
+  const note = noteOf({ audience });
+  const page = openSession([note]);
+  page.papers.set("guide", { paper: { host: { reading: "island" }, notes: { selectedText: () => undefined } } });
+  await page.open(note);
+  await page.fill("And when?", "Ask about this paper");
+  await page.act(allow);
+  expect(control("Ask a follow-up").value).toBe("And when?");
+  await page.receive();
+  expect(control("Ask a follow-up").value).toBe("And when?");
+});
+
+test("a follow-up that is entered while an answer arrives stays in the box, and can then be asked", async () => {
+  const note = noteOf({});
+  const page = openSession([note]);
+  await page.open(note);
+  await page.act(allow);
+  await page.begin("It exp");
+  await page.fill("And when?", "Ask a follow-up");
+  await page.press("Enter");
+  await page.receive("ires.");
+  expect([control("Ask a follow-up").value, page.sent.length]).toEqual(["And when?", 1]);
+  await page.press("Enter");
+  await settle();
+  expect(page.sent[1]).toContain("<question>\nAnd when?");
+});
+
+test("two PDFs with the same text need separate consent", () => {
+  const keyOf = (fingerprint: string): string =>
+    consentKeyOf({ pdf: { fingerprints: [fingerprint, null] }, passages: { paper: { text: "A lease." } } } as never);
+  expect(keyOf("a1")).toBe(keyOf("a1"));
+  expect(keyOf("a1")).not.toBe(keyOf("b2"));
+});
+
+test("a refusal that was once saved as an answer is not sent back", async () => {
+  const note = noteOf({ body: withFollowUp(answered("Why?", "Sorry, I can't assist with that."), "When?") });
+  const page = openSession([note]);
+  await page.open(note);
+  await page.act(allow);
+  expect(page.sent).toEqual([expect.not.stringContaining("Sorry")]);
+});
+
+test("the focus stays in the pane when its button goes", async () => {
+  const note = noteOf({});
+  const page = openSession([note]);
+  await page.open(note);
+  await page.act(allow);
+  expect(focusedName()).toBe("Your question");
+});
+
+test("a screen without the pane closes the question", async () => {
+  const note = noteOf({});
+  const page = openSession([note]);
+  await page.close(await page.open(note));
+  expect(page.question.state).toBeUndefined();
+});

@@ -1,8 +1,0 @@
-// Checks a history against each model separately, without the shortcuts of `checkAllIncrementally`.
-import { consistencyModels, type Verdict } from "../../../src/histories/verdict";
-import { checkHistory, type CheckOptions } from "../../../src/histories/check-model";
-import type { History } from "../../../src/histories/history";
-
-/** Returns a verdict for every consistency model. */
-export const checkAllModels = (history: History, options: CheckOptions = {}): readonly Verdict[] =>
-  consistencyModels.map((model) => checkHistory(history, model, options));

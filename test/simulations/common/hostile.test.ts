@@ -33,6 +33,7 @@ it.each(
     ["spanner", 1025, "a read waits at a follower whose ballot is higher than its leader's"],
     ["spanner", 1253, "a read waits at a follower whose ballot is higher than its leader's"],
     ["spanner", 1469, "a read waits at a follower whose ballot is higher than its leader's"],
+    ["storage-engine", 12, "only the lesson's route has a next step"],
     ["mapreduce", 670, "two lost messages, which it assumes away, stall a task and its backup"],
     ["mapreduce", 1619, "the report of a restart would be lost, were that not assumed away"],
     ["mapreduce", 1979, "a lost report of a restart, which it assumes away, stalls the job"],

@@ -9,7 +9,7 @@ import { worldAt } from "../../lab-play";
 import { nextStep } from "../../moves/next-step";
 import { allMoves, clockMoves, oneWayMoves, toleratedFaults } from "../../moves/offers";
 import { takeOver } from "../../play/start";
-import { act, extendTo, isAtRest, outlookOf, truncate, type Turn, wake } from "../../play/turn";
+import { act, extendTo, isAtRest, outlookOf, truncate, type Turn, upcomingStep, wake } from "../../play/turn";
 import type { Move } from "../../contract/contract";
 import { ScriptRunner } from "../../runs/script-runner";
 import { openScenario, setupFor } from "../../settings";
@@ -126,7 +126,8 @@ export class HostileRun {
     while (this.turn.cursor < end && !isAtRest(this.turn)) {
       const turn = truncate(this.turn);
       const { run, cursor } = turn;
-      for (let step = nextStep(turn); step && run.length < end; step = nextStep(turn)) {
+      // A lesson's route can go on with a step that the schedule would never choose.
+      for (let step = nextStep(turn) ?? upcomingStep(turn); step && run.length < end; step = nextStep(turn)) {
         // A run can come to rest only before a timeout.
         if (step.action.type === "fire" && run.length >= cursor + BATCH_STEPS) break;
         run.append(step);

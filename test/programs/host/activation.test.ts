@@ -39,6 +39,7 @@ describe("activation", () => {
       "src/programs/host/platform/editor-round-trip.ts",
       "src/programs/host/platform/lazy.ts",
       "src/programs/host/platform/mcp-command.ts",
+      "src/programs/host/platform/notification-text.ts",
       "src/programs/host/platform/view-types.ts",
       "src/programs/host/trees/lazy-tree.ts",
       "src/programs/wire/failures.ts",

@@ -6,6 +6,7 @@ import { basename, dirname, join, resolve } from "node:path";
 import type { Readable } from "node:stream";
 import { text } from "node:stream/consumers";
 import type { SavedRun } from "#simulator/lab-kit/runs/run";
+import { hasPrivateTag } from "#reading/publishing/privacy";
 import { decodeText } from "#reading/decode-text";
 import { isOwnCode, refuseOutsideLink } from "#programs/site/own-code";
 import { sandboxBundlePath } from "./sandbox-bundle";
@@ -53,7 +54,7 @@ export async function runIsolated(
   path: string,
   options: IsolationOptions = {},
 ): Promise<Outcome> {
-  const compiled = await compileFile(path);
+  const compiled = await compileFile(path, args[0] === toolCommand);
   const child = spawn(process.execPath, [...permissionFlags(), __filename, isolatedModeArgument, path, ...args], {
     stdio: ["pipe", options.out ? "pipe" : "inherit", options.error ? "pipe" : "inherit"],
     ...(options.signal && { signal: options.signal }),
@@ -77,7 +78,7 @@ export async function runIsolated(
 const textOfStream = (stream: Readable | null): Promise<string> | string => (stream ? text(stream) : "");
 
 /** Compiles a simulation to a script. The compiler is loaded lazily, because most commands do not need it. */
-async function compileFile(path: string): Promise<Pick<UserFile, "code" | "isTrusted">> {
+async function compileFile(path: string, isForModel: boolean): Promise<Pick<UserFile, "code" | "isTrusted">> {
   const { compileSimulation } = await import("#simulator/lab-kit/compiler/compiling");
   const compilation = compileSimulation(basename(path));
   try {
@@ -85,7 +86,10 @@ async function compileFile(path: string): Promise<Pick<UserFile, "code" | "isTru
     let step = compilation.next();
     while (!step.done) {
       refuseOutsideLink(folder, step.value);
-      step = compilation.next(tryReadText(join(folder, step.value)));
+      const source = tryReadText(join(folder, step.value));
+      if (isForModel && hasPrivateTag(source ?? ""))
+        throw new Error(`${step.value} is tagged as private, so its simulation cannot be shown. Remove the tag first.`);
+      step = compilation.next(source);
     }
     const isShipped = resolve(folder) === resolve(__dirname, "../media/examples/simulations") && !step.value.isDraft;
     return { code: step.value.code, isTrusted: isShipped || isOwnCode(folder, step.value) };

@@ -10,5 +10,7 @@ export const userLabCodeSchema = z.object({
   isTrusted: z.optional(z.boolean()),
   /** Set if a language model wrote the code. */
   isDraft: z.optional(z.boolean()),
+  /** Set if one of its files is tagged as private, even in a comment. */
+  isPrivate: z.optional(z.boolean()),
 });
 export type UserLabCode = z.infer<typeof userLabCodeSchema>;

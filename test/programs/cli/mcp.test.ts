@@ -1,9 +1,11 @@
 // Tests the MCP server through the official SDK client: every tool with valid, invalid and oversized arguments, then
 // typical questions from a reading group.
+import { mkdtempSync, readFileSync, rmSync, writeFileSync } from "node:fs";
+import { tmpdir } from "node:os";
 import { join } from "node:path";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
-import { afterAll, beforeAll, describe, expect, it } from "vitest";
+import { afterAll, beforeAll, describe, expect, it, onTestFinished } from "vitest";
 import { readLink } from "#programs/wire/link-text";
 
 const root = join(import.meta.dirname, "../../..");
@@ -131,6 +133,17 @@ describe("MCP tools", () => {
         steps: expect.arrayContaining([4, { action: { type: "crash", node: "A" } }]),
         turn: { from: 4, moves: [[4, 5]] },
       },
+    });
+  });
+
+  it("show nothing of a simulation whose source is tagged as private", async () => {
+    const folder = mkdtempSync(join(tmpdir(), "private-lab-"));
+    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const file = join(folder, "mine.lab.ts");
+    writeFileSync(file, `// #private\n${readFileSync(twoPhase, "utf8")}`);
+    expect(await ask("check_file", { file })).toEqual({
+      wrong: true,
+      text: expect.stringMatching(/tagged as private/),
     });
   });
 

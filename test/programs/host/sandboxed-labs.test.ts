@@ -1,7 +1,7 @@
 // Which simulations the host sends to the sandbox, and what it remembers of one that hung.
 import { beforeAll, expect, it, vi } from "vitest";
 import { withDraftMark } from "#simulator/lab-kit/draft-mark";
-import { window } from "#test/support/stand-in/vscode";
+import { Uri, window, workspace } from "#test/support/stand-in/vscode";
 import { home } from "#test/support/stand-in/window";
 import { openBoats, openClub } from "./club";
 
@@ -97,4 +97,17 @@ it.each([
   expect((await Promise.allSettled([call("codeOf", { lab: "drafted" })]))[0]?.status).toBe(
     runsAgain ? "fulfilled" : "rejected",
   );
+});
+
+it.each([
+  ["a comment", "/club/labs/own.lab.ts", "own", `// #private\n${source}`],
+  ["an imported file", "/club/labs/theirs/part.ts", "importing", `// #private\n${source}`],
+  ["a version with a syntax error", "/club/labs/own.lab.ts", "own", "// #private\nexport default {"],
+])("tells the page that a simulation is private once %s has the tag", async (_, path, lab, text) => {
+  const { services, settle } = await openClub({ files });
+  const { call } = await openBoats(services);
+  expect((await call("codeOf", { lab })).isPrivate).toBe(false);
+  await workspace.fs.writeFile(Uri.file(path), new TextEncoder().encode(text));
+  await settle();
+  expect((await call("codeOf", { lab })).isPrivate).toBe(true);
 });

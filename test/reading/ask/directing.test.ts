@@ -22,7 +22,7 @@ import { askedFence, namesRun, readFence, subjectFence } from "#programs/webview
 import { shippedIdeas } from "../ideas/shipped-ideas";
 
 const director: Director = async (lab, request) => direct(findLab(lab)!, request, () => {});
-const shared = new Simulator(director);
+const shared = new Simulator(director, async () => false);
 
 const using = (...ids: readonly string[]): OfferSources["ideas"] =>
   ids.map((id, rank) => ({
@@ -122,8 +122,9 @@ describe("a directed run", () => {
 
   it("that the simulator gives up on goes back for repair, and a simulation that fails is not offered", async () => {
     const failing = (kind: string): Simulator =>
-      new Simulator((lab, request) =>
-        request.kind === kind ? Promise.reject(new Error("Too slow.")) : director(lab, request),
+      new Simulator(
+        (lab, request) => (request.kind === kind ? Promise.reject(new Error("Too slow.")) : director(lab, request)),
+        async () => false,
       );
     expect((await converse([chosen, "No."], { simulator: failing("play") })).requests[1]).toMatch(
       /Too slow[^]*repaired/,
@@ -131,16 +132,28 @@ describe("a directed run", () => {
     expect((await converse(["No."], { simulator: failing("describe") })).requests[0]).not.toContain("paxos");
   });
 
-  it("tells nothing of a simulation that is marked as private", async () => {
-    const simulator = new Simulator(async (lab, request) => {
-      const result = await director(lab, request);
-      return request.kind === "describe" ? { ...result, text: `#private ${result.text}` } : result;
-    });
+  const taggedDirector: Director = async (lab, request) => {
+    const result = await director(lab, request);
+    return request.kind === "describe" ? { ...result, text: `#private ${result.text}` } : result;
+  };
+
+  it.each([
+    ["text", new Simulator(taggedDirector, async () => false)],
+    ["source", new Simulator(director, async () => true)],
+  ])("tells nothing of a simulation whose %s is marked as private", async (_, simulator) => {
     const replies = ["Simulation: transaction-commit", script("from normal"), "No."];
     const { requests, run } = await converse(replies, { simulator });
     expect([requests.join().includes("A client asks A"), run]).toEqual([false, undefined]);
     const body = `Why?\n\n${askedFence(paxos, { lab: "paxos", scenario: "tea-or-coffee", step: 5 })}`;
     await expect(converse(["No."], { simulator, body })).rejects.toThrow("marked as private");
+  });
+
+  it("stops describing a simulation once its source is tagged as private", async () => {
+    let isTagged = false;
+    const simulator = new Simulator(director, async () => isTagged);
+    expect((await converse(["No."], { simulator })).requests[0]).toContain("<simulation>");
+    isTagged = true;
+    expect((await converse(["No."], { simulator })).requests[0]).not.toContain("<simulation>");
   });
 
   it("is not offered to a model that has no room for it", async () => {

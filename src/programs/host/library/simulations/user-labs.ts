@@ -1,6 +1,7 @@
 // Finds, describes and compiles users' simulations: each NAME.lab.ts in `labs`, in a guide folder or among the reader's
 // commentaries. They run only in webviews. Those in `labs` need a trusted workspace, and the others are sandboxed.
 import * as vscode from "vscode";
+import { hasPrivateTag } from "#reading/publishing/privacy";
 import { baseName, exists, listFolder } from "../../platform/files";
 import type { LabDescription } from "#simulations/descriptions";
 import { hasDraftMark, withoutDraftMark } from "#simulator/lab-kit/draft-mark";
@@ -260,25 +261,38 @@ export class UserLabs implements vscode.Disposable {
     const { compileSimulation } = await lazy.compiling();
     const folder = vscode.Uri.joinPath(uri, "..");
     const compiling = compileSimulation(baseName(uri));
+    const before = this.#compilations.get(id);
+    let isPrivate = false;
     try {
       let step = compiling.next();
       while (!step.done) {
         if (origin === "guide") await refuseLink(folder, step.value);
-        step = compiling.next(await readSource(vscode.Uri.joinPath(folder, step.value)));
+        const text = await readSource(vscode.Uri.joinPath(folder, step.value));
+        isPrivate ||= hasPrivateTag(text ?? "");
+        step = compiling.next(text);
       }
       const { code, paths, isDraft } = step.value;
       const isTrusted = origin === "labs" && !isDraft && (await areOwnFiles(folder, paths));
-      const before = this.#compilations.get(id);
-      const isSame = before?.code.code === code && before.code.isTrusted === isTrusted;
+      const isSame =
+        before?.code.code === code && before.code.isTrusted === isTrusted && before.code.isPrivate === isPrivate;
       this.#problems.set(uri, isSame ? before.problem : undefined);
       if (isSame) return before;
       const compilation: Compilation = {
-        code: { lab: id, version: (before?.code.version ?? 0) + 1, code, isTrusted, ...(isDraft && { isDraft }) },
+        code: {
+          lab: id,
+          version: (before?.code.version ?? 0) + 1,
+          code,
+          isTrusted,
+          isPrivate,
+          ...(isDraft && { isDraft }),
+        },
         files: paths.map((path) => vscode.Uri.joinPath(folder, path).toString()),
       };
       this.#compilations.set(id, compilation);
       return compilation;
     } catch (error) {
+      // The last working version stays in use.
+      if (before && isPrivate) this.#compilations.set(id, { ...before, code: { ...before.code, isPrivate } });
       this.#problems.set(uri, problemIn(error));
       throw error;
     }

@@ -9,7 +9,7 @@ import { loadStyles } from "../../platform/load-styles";
 import { createStore } from "../../platform/store";
 import { poolWinsThrough } from "../../platform/wins";
 import type { AskedRun } from "../../player/asked-run";
-import { enableUserLabs, loadLab, loadWorkerSource } from "../../player/code/lab-code";
+import { enableUserLabs, isPrivateLab, loadLab, loadWorkerSource } from "../../player/code/lab-code";
 import { describeProblem } from "../../player/code/user-code";
 import { FirstLayoutContext, measureFirstLayout } from "../../player/first-layout";
 import { loadAsk } from "../../session/ask/load-ask";
@@ -36,7 +36,7 @@ addEventListener("pagehide", actions.run.save);
 
 async function ask(run: AskedRun): Promise<void> {
   const [{ askInTab }] = await Promise.all([loadAsk(), loadStyles("ask-tab.css")]);
-  const labs = { loadLab, loadWorkerSource };
+  const labs = { isPrivateLab, loadLab, loadWorkerSource };
   const isInEditor = connection.editor !== undefined;
   askInTab({ labs, isInEditor, take: actions.show, kept: tab.questions, keep: tab.keepQuestions }, run);
 }

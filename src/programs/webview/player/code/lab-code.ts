@@ -57,6 +57,10 @@ export const isLabRenderable = (id: string): boolean => isShipped(id) || userLab
 /** Returns whether a language model wrote a simulation that this page has loaded. */
 export const isDraftedLab = (id: string): boolean => userLabCode.get(id)?.isDraft === true;
 
+/** Asks the host, because the file may have been tagged since this page loaded it. */
+export const isPrivateLab = async (id: string): Promise<boolean> =>
+  !isShipped(id) && (await userLabPort?.codeOf(id))?.isPrivate === true;
+
 const isShipped = (id: string): boolean => Object.hasOwn(scenarioIds, id);
 const isWorkspaceLab = (id: string): boolean => userLabPort !== undefined && !isShipped(id);
 

@@ -39,7 +39,11 @@ export class Simulator {
   /** Every round of a conversation repeats the first request. */
   readonly #results = new Map<string, Promise<DirectorResult>>();
 
-  constructor(readonly director: Director) {}
+  constructor(
+    readonly director: Director,
+    /** Whether a simulation's source is tagged as private. */
+    readonly isPrivate: (lab: string) => Promise<boolean>,
+  ) {}
 
   async consult({ fence, offers: offersFor, casts: guideCasts }: Subject, direction: Direction): Promise<Consulted> {
     const run = fence === undefined ? undefined : readFence(fence)?.target;
@@ -92,8 +96,9 @@ export class Simulator {
     return this.#cached(lab, { kind: "describe", casts }).catch(ignoring("words can answer without a run"));
   }
 
-  /** A user's simulation may be marked as private. */
+  /** A user's simulation may be marked as private. One whose source cannot be read is withheld too. */
   async #describe(lab: string, casts: Casts): Promise<Description | undefined> {
+    if (await this.isPrivate(lab).catch(() => true)) return undefined;
     const result = await this.#rawDescription(lab, casts);
     return result && !hasPrivateMarks(result.text) ? { rules: result.rules ?? "", text: result.text } : undefined;
   }
@@ -105,7 +110,7 @@ export class Simulator {
       this.#cached(lab, { kind: "tell", run: target, casts }),
       this.#rawDescription(lab, casts),
     ]);
-    if (hasPrivateMarks(`${text}\n${description?.text ?? ""}`))
+    if ((await this.isPrivate(lab)) || hasPrivateMarks(`${text}\n${description?.text ?? ""}`))
       throw new Error("This simulation is marked as private, so its run is not sent to a model.");
     return { text, stepCount, step: run?.step ?? stepCount };
   }

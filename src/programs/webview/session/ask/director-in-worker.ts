@@ -6,7 +6,7 @@ import type { Director } from "./consult-simulator";
 import type { DirectorMessage } from "./director-worker";
 
 /** The page's loader. In a simulation's tab, this bundle's copy would know nothing of the user's code. */
-export type LabLoader = Pick<typeof LabCode, "loadLab" | "loadWorkerSource">;
+export type LabLoader = Pick<typeof LabCode, "loadLab" | "loadWorkerSource" | "isPrivateLab">;
 
 /** The limit for a whole script, and for each of the scenarios that a description samples. */
 const silenceMaxMs = 1000;
@@ -14,7 +14,7 @@ const silenceMaxMs = 1000;
 const startMaxMs = 30_000;
 
 export const directorInWorker =
-  ({ loadLab, loadWorkerSource }: LabLoader): Director =>
+  ({ loadLab, loadWorkerSource }: Omit<LabLoader, "isPrivateLab">): Director =>
   async (lab, request) => {
     const [bundle, { kind }] = await Promise.all([
       importWithRetry<{ readonly default: () => unknown }>("director.js"),

@@ -20,7 +20,7 @@ import { onPage } from "../../notes/note-location";
 import type { PaneQuestion } from "../../pane/state";
 import { watch } from "../../platform/store";
 import type { AskedRun } from "../../player/asked-run";
-import { loadLab, loadWorkerSource } from "../../player/code/lab-code";
+import { isPrivateLab, loadLab, loadWorkerSource } from "../../player/code/lab-code";
 import { findRelated } from "../related/related";
 import type { PathHost } from "../step-props";
 import { type AnswerSource, loadSource, passageOf, readingOf, remarkOn, sectionOf } from "./answer-source";
@@ -35,7 +35,7 @@ import { askedFence, namesRun, subjectFence } from "./run-fence";
 
 const cropsMax = 4;
 
-export const pageLabs: LabLoader = { loadLab, loadWorkerSource };
+export const pageLabs: LabLoader = { isPrivateLab, loadLab, loadWorkerSource };
 
 /** Opens the pane with a run and an empty box. The note goes on the page of `reading`, if a paper is on screen. */
 export async function askAboutRun(
@@ -88,7 +88,7 @@ export class Question implements Thread {
   latestSource: AnswerSource | undefined;
   /** Stops following the note. */
   readonly dispose: () => void;
-  readonly #simulator = new Simulator(directorInWorker(pageLabs));
+  readonly #simulator = new Simulator(directorInWorker(pageLabs), isPrivateLab);
   /** The note's first question when the reader last asked or reviewed it, and the text that they chose to send. */
   #approved: { readonly written: string; readonly sent: string } | undefined;
 

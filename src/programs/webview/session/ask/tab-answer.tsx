@@ -101,7 +101,7 @@ class TabThread implements Thread {
       offers: async (lab: string | undefined) => offerSimulations(sources, question, lab),
       casts: {},
     };
-    this.#simulator ??= new Simulator(directorInWorker(this.port.labs));
+    this.#simulator ??= new Simulator(directorInWorker(this.port.labs), this.port.labs.isPrivateLab);
     const { simulations, direction } = await this.#simulator.consult(subject, progress);
     const earlier = turns
       .slice(0, index)

@@ -1,4 +1,4 @@
-// Conflict copies of sessions, seasons and the list of papers. test/programs/host/sync.property.test.ts mixes them with all others.
+// Conflict copies of sessions, seasons and the list of papers. sync.property.slow.test.ts mixes them with all others.
 import { describe, expect, it, vi } from "vitest";
 import { GatheredNotes } from "#programs/host/notes/gathered-notes";
 import { fingerprintsIn, parsePapers, withIndexField, withPapersOfCopy } from "#reading/notes/paper-index";

@@ -44,7 +44,7 @@ function walk(start: StudyState): readonly StudyState[] {
 it.each(testedStudies.filter(isInPalette))("$id has a lesson, to which each press adds", (study) => {
   const { scenario } = entries.find(({ run }) => run.lab === study.id)!.run;
   const start = openStudyPage(study, { scenario });
-  // `lessons.test.ts` plays a written lesson.
+  // `lessons.slow.test.ts` plays a written lesson.
   if (study.acts) return expect([start.finding.id, hasWalkthrough(start)]).toEqual([study.acts.lesson, false]);
   const states = walk(start);
   const end = states.at(-1)!;

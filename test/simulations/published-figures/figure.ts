@@ -1,5 +1,5 @@
 // Compares numbers reported in the papers with our simulations' results. `npm run figures` prints them, and
-// test/simulations/common/figures.test.ts checks them.
+// test/simulations/common/figures.slow.test.ts checks them.
 
 /** A published number (not a diagram), and how to reproduce it. */
 export interface Figure {

@@ -1,4 +1,4 @@
-// What single-fault.test.ts needs to know about a protocol: its workloads, when a run has finished, and the faults
+// What single-fault.slow.test.ts needs to know about a protocol: its workloads, when a run has finished, and the faults
 // that its paper does not promise to survive.
 import type { NodeId } from "#simulator/kernel/protocol";
 import type { Packet, World } from "#simulator/kernel/world";

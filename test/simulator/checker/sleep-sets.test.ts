@@ -1,4 +1,5 @@
-// Tests which rules sleep sets may skip. oracles.test.ts and the random-protocol tests check that no state is lost.
+// Tests which rules sleep sets may skip. oracles.slow.test.ts and the random-protocol tests check that no state
+// is lost.
 import { describe, expect, it } from "vitest";
 import { SleepSets } from "#simulator/checker/search/sleep-sets";
 import type { TransitionRule } from "#simulator/checker/encoding/transition-rule";

@@ -10,16 +10,16 @@ const LISTED_SECONDS = 0.3;
 
 /** The tests that need the posters or first paints, which a quick build leaves out. */
 const NEED_PICTURES = [
-  "test/programs/cli/npm-package.test.ts",
-  "test/programs/cli/shared-papers.test.ts",
-  "test/programs/host/cancel.test.ts",
-  "test/programs/host/package.test.ts",
-  "test/programs/host/panels.test.ts",
-  "test/programs/site/borrowed-guides.test.ts",
-  "test/programs/site/guide-folders.test.ts",
-  "test/programs/site/pages.test.ts",
-  "test/programs/site/publish.test.ts",
-  "test/programs/site/used-library.test.ts",
+  "test/programs/cli/npm-package.slow.test.ts",
+  "test/programs/cli/shared-papers.slow.test.ts",
+  "test/programs/host/cancel.slow.test.ts",
+  "test/programs/host/package.slow.test.ts",
+  "test/programs/host/panels.slow.test.ts",
+  "test/programs/site/borrowed-guides.slow.test.ts",
+  "test/programs/site/guide-folders.slow.test.ts",
+  "test/programs/site/pages.slow.test.ts",
+  "test/programs/site/publish.slow.test.ts",
+  "test/programs/site/used-library.slow.test.ts",
 ];
 
 export const needsPictures = (path: string): boolean => NEED_PICTURES.includes(path);

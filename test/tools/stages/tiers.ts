@@ -14,9 +14,9 @@ export interface Machine {
 
 /** The tests of every simulation that the quick tier runs for the edited ones. */
 const COMMON_TESTS = [
-  "test/simulations/common/hostile.test.ts",
-  "test/simulations/common/repeated-messages.test.ts",
-  "test/simulations/common/transcripts.test.ts",
+  "test/simulations/common/hostile.slow.test.ts",
+  "test/simulations/common/repeated-messages.slow.test.ts",
+  "test/simulations/common/transcripts.slow.test.ts",
   SHORT_SEARCHES,
 ];
 

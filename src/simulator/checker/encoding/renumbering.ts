@@ -1,6 +1,6 @@
 // Renumbers ballots for liveness checks, preserving their order and their owners. Without this, two nodes that outbid
 // each other would never return to an earlier state. It is sound if nodes only compare these numbers and each new one
-// exceeds all that are in flight. For Paxos, `test/simulations/common/progress.test.ts` checks that states and their
+// exceeds all that are in flight. For Paxos, `common/progress.slow.test.ts` checks that states and their
 // representatives have the same successors.
 import type { OrdinalFields } from "#simulator/kernel/network";
 import type { NetworkEncoding } from "./network-encoding";

@@ -1,6 +1,6 @@
 // A `fetch` that connects only to the addresses that an `AddressGuard` allows. The editor's own cannot do that: it
 // replaces the caller's dispatcher, and so resolves each name again. `http.get` keeps the caller's `lookup`, and gets
-// the editor's proxy and certificates too. `download-transport.test.ts` runs both against the same servers.
+// the editor's proxy and certificates too. `download-transport.slow.test.ts` runs both against the same servers.
 import { lookup } from "node:dns/promises";
 import { get as getHttp } from "node:http";
 import { get as getHttps } from "node:https";

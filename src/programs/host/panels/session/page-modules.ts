@@ -1,6 +1,6 @@
 // The files that a session's page starts with. A browser discovers a module's imports only once it has that module, and
 // the editor is slow to relay each request, so the page asks for them all at once. The build names the chunks
-// (scripts/build/session-pages.mjs), and test/programs/host/size.test.ts checks these lists against it.
+// (scripts/build/session-pages.mjs), and test/programs/host/size.slow.test.ts checks these lists against it.
 import { builtInLabs } from "../../library/simulations/known-labs";
 
 /** The imports of reader.js. */

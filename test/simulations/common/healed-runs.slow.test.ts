@@ -15,7 +15,7 @@ function firstFinding(lab: Lab): string | undefined {
   return undefined;
 }
 
-// The others play only the runs of `hostile.test.ts`.
+// The others play only the runs of `hostile.slow.test.ts`.
 it.each(testedLabs.filter(({ liveness }) => liveness?.parameters["crashes"]))(
   "$id recovers with one node lost",
   (lab) => {

@@ -32,7 +32,7 @@ it("switches no recovery on that a student would find off", () => {
 describe.each(testedRows(entries))("%s", (_, lab, recovery) => {
   const { scenarios, blocks = [] } = recovery;
 
-  // Every protocol also meets random faults in `hostile.test.ts`.
+  // Every protocol also meets random faults in `hostile.slow.test.ts`.
   it.runIf(isSwept(lab.id, 2, 0))("stays safe after any single fault, and finishes unless it is known to block", () => {
     const failures: string[] = [];
     const unused = new Set(blocks);

@@ -152,7 +152,7 @@ describe("a plain check", () => {
 });
 
 describe("a check with a rule off", () => {
-  // transcripts.test.ts shows that the search `ablationRequest` finds a violation for every rule.
+  // transcripts.slow.test.ts shows that the search `ablationRequest` finds a violation for every rule.
   it.each(labs.map((lab) => [lab.id, lab] as const))(
     "uses the search that finds each rule's violation in %s",
     async (_, lab) => {

@@ -26,7 +26,7 @@ describe.each(testedLabs)("the referees of $id", (lab) => {
 
   it.runIf(isRefereed)("each object to some run, but never to one that is said to hold", () => {
     const firedByEdits = edits.filter((edit) => edit.lab === lab.id).map(({ breaks }) => breaks);
-    // common/proposals.test.ts checks that these fire.
+    // common/proposals.slow.test.ts checks that these fire.
     const firedByProposals = lab.proposals.flatMap(({ result }) => result?.run?.property ?? []);
     const firedElsewhere = [...firedByEdits, ...firedByProposals];
     const fired = new Set<string>();

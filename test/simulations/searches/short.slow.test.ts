@@ -1,4 +1,4 @@
-// The part of `rules-on.test.ts` that `npm test` has time for, after an edit to a protocol or to the engine.
+// The part of `rules-on.slow.test.ts` that `npm test` has time for, after an edit to a protocol or to the engine.
 import { expect, it } from "vitest";
 import { modelCheckingSetup } from "#simulator/lab-kit/checks/ablation";
 import { claimsOf } from "#simulator/lab-kit/checks/survey/claims";

@@ -57,8 +57,8 @@ it.each([...new Set(statedRules.map(({ lab, id }) => `${lab}/${id}`))])(
       expect(excuses.filter((each) => each !== assumptionOf[name])).toEqual([]);
     }
     if (shown.length > 0) return;
-    // The switch plays the checker's counterexample, whose settings `rules-on.test.ts` searches with the rule on. That
-    // is a fair control only if both searches make the same assumptions.
+    // The switch plays the checker's counterexample, whose settings `rules-on.slow.test.ts` searches with the rule on.
+    // That is a fair control only if both searches make the same assumptions.
     const setup = modelCheckingSetup(lab, rule.broken);
     const assumed = (off: readonly string[]) =>
       lab

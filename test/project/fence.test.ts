@@ -32,9 +32,9 @@ const banned: readonly Ban[] = [
     why: "chance has one door",
   },
   {
-    layers: ["reading"],
-    name: /(?<![.\w])(Buffer\.|process\.|require\(|fetch\()/,
-    why: "pages run this layer too, although the decoder's typings declare Node's globals in it",
+    layers: pure,
+    name: /(?<![.\w])fetch\(/,
+    why: "pure layers use no network",
   },
   { layers: pure, name: /(?<![.\w])(new Promise|async |await )/, why: "pure layers wait for nothing" },
   {

@@ -33,7 +33,10 @@ export interface InteractionHandlers {
   readonly act?: (subject: SelectionTarget, anchor: MenuAnchor) => void;
 }
 
-export type MenuAnchor = Pick<Element, "getBoundingClientRect">;
+/** An element, or anything else with a box on the screen. */
+export interface MenuAnchor {
+  getBoundingClientRect(): Readonly<Record<"left" | "top" | "width" | "height", number>>;
+}
 
 /** The items to highlight. */
 export interface Highlights {

@@ -1,5 +1,5 @@
 // The only module outside its own folder that a simulation may import. A user's file gets the same one, except that
-// here `protocol` returns its definition, which `labs/index.ts` turns into a lab.
+// here `protocol` returns its definition, which `simulations/index.ts` turns into a lab.
 import type { Definition, Types } from "#simulator/lab-kit/contract/contract";
 
 export type * from "#simulator/lab-kit/contract/contract";

@@ -23,7 +23,7 @@ const directCalls: CallGuard = {
 type LabOf<T extends Types> = Lab<T["state"], T["message"], RequestOf<T>>;
 
 /**
- * Builds a `Lab` from the default export of `labs/protocols/ID/lab.ts`, and that of `labs/proposal-results/ID.ts`. The
+ * Builds a `Lab` from the default export of `protocols/ID/lab.ts`, and that of `proposal-results/ID.ts`. The
  * build supplies `source`.
  */
 export function builtInLab<T extends Types>(

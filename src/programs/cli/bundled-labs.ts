@@ -1,4 +1,4 @@
-// Takes the place of simulations/index.ts in the terminal program. It loads the pages' bundles, so that each simulation
+// Replaces simulations/index.ts in the built terminal program. It loads the pages' bundles, so that each simulation
 // ships once, and only when one is needed, because loading them all would double the time that most commands take.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";

@@ -1,11 +1,11 @@
 // Bundles a TypeScript module and imports the result.
 import { dirname, join } from "node:path";
 import { pathToFileURL } from "node:url";
-import { installPackages, root } from "./project.mjs";
+import { root } from "./project.mjs";
 
 /** Returns the module's exports. `entry` is relative to the project root, and `options` are esbuild's. */
 export async function importTypeScript(entry, options = {}) {
-  installPackages();
+  await import("./install.mjs");
   const { build } = await import("esbuild"); // Not installed before this point in a fresh clone.
   const outfile = join(root, "out", entry.replace(/^test\//, "").replace(/\.ts$/, ".mjs"));
   // Minify the syntax as the product build does, so that benchmarks measure the same code.

@@ -8,7 +8,7 @@ import { renameWithRetry } from "./rename.mjs";
 export const hashOf = (data) => createHash("sha256").update(data).digest("hex");
 
 /** An interrupted build must not leave half a file in a cache. */
-function writeWhole(file, data) {
+export function writeWhole(file, data) {
   mkdirSync(join(file, ".."), { recursive: true });
   writeFileSync(`${file}.${process.pid}`, data);
   renameWithRetry(`${file}.${process.pid}`, file);

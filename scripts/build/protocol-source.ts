@@ -25,10 +25,3 @@ export function protocolSource(id: string): ProtocolSource {
   const rules = findRuleCode(new Map([[path, tokenizeSource(path, readFileSync(path, "utf8"))]]));
   return existsSync(oneFile) ? { rules, wholeAlgorithm: handlersIn(oneFile) } : { rules };
 }
-
-/** Prints lines as text, with «» around what is marked. */
-export function excerptText(lines: readonly CodeLine[]): string {
-  const withMarks = ({ text, marks = [] }: CodeLine): string =>
-    marks.reduceRight((line, [from, to]) => `${line.slice(0, from)}«${line.slice(from, to)}»${line.slice(to)}`, text);
-  return lines.map(withMarks).join("\n");
-}

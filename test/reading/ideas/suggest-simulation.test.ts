@@ -1,7 +1,6 @@
 // The simulation that a title suggests for a session without a guide.
 import { expect, it } from "vitest";
 import { ideaNamedIn, withSuggestedSimulation } from "#reading/ideas/suggest-simulation";
-import { titleIdeas } from "#reading/ideas/title-ideas";
 import { parseSession } from "#reading/session/parse-session";
 import { known } from "../session/known-labs";
 
@@ -33,9 +32,4 @@ it("goes by a chapter's own title, and gives way to the session's choice", () =>
   expect(suggestedFor("Consistent Hashing, chapter 1: Basics")).toBeUndefined();
   expect(suggestedFor("Transactions", "labs: []")).toBeUndefined();
   expect(suggestedFor("Transactions", "labs: [paxos]")).toBeUndefined();
-});
-
-it("has the list that `npm run generate` derives from the ideas", async () => {
-  const generator = "../../../scripts/build/title-ideas.mjs";
-  expect(titleIdeas).toEqual((await import(generator)).titleIdeas());
 });

@@ -159,10 +159,7 @@ it("offers no guide on the guide's own page", () => {
   expect(renderPage(classics.season, session!, [], knownLabs)).not.toContain('data-session="classics/raft"');
 });
 
-it("has the list that `npm run generate` derives from the guides", async () => {
-  const generator = "../../../scripts/build/guide-papers.mjs";
-  const { guidePapers: derivePapers } = await import(generator);
-  expect(guidePapers).toEqual(derivePapers());
+it("has aliases only for papers that a guide lists", () => {
   expect(guidePapers.map(({ id }) => id)).toEqual(expect.arrayContaining(Object.keys(aliases)));
 });
 

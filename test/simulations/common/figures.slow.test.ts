@@ -1,4 +1,4 @@
-// Each value that `npm run figures` prints is within its stated tolerance of the published value.
+// Each simulated value is within its stated tolerance of the published value.
 import { describe, expect, it } from "vitest";
 import { isWithin } from "../published-figures/figure";
 import { figures } from "../published-figures/index";

@@ -1,4 +1,4 @@
-// Compares numbers reported in the papers with our simulations' results. `npm run figures` prints them, and
+// Compares numbers reported in the papers with our simulations' results.
 // test/simulations/common/figures.slow.test.ts checks them.
 
 /** A published number (not a diagram), and how to reproduce it. */

@@ -10,9 +10,10 @@ export async function moveCommand(
 ): Promise<number> {
   if (folders.length === 0) throw new UsageError("Name the season's folder, such as sessions/spring-2027.");
   if (options["dry-run"]) throw new UsageError("A move has no dry run. To put the text back, use --undo-move.");
-  const { movePrivateText, recordAudience, undoMove, withBorrowedGuides } = await import("#programs/site/publishing");
+  const { movePrivateText, readFolders, recordAudience, undoMove, withBorrowedGuides } =
+    await import("#programs/site/publishing");
   // The audience decides whether the minutes move.
-  if (audience) await recordAudience(folders, audience);
+  if (audience) await recordAudience(await readFolders(folders), audience);
   for (const folder of options["undo-move"] ? folders : await withBorrowedGuides(folders)) {
     if (options["undo-move"]) {
       undoMove(folder);

@@ -42,7 +42,6 @@ export async function siteCommand(options: OptionValues, folders: readonly strin
     out,
     audience,
     runsSimulations: options["run-simulations"],
-    onProgress: printProgress,
     installation: join(__dirname, ".."),
   });
   const objection = await publisher.objectionToPages(".", site.audience);
@@ -60,8 +59,8 @@ export async function siteCommand(options: OptionValues, folders: readonly strin
     console.log("Nothing was written.");
     return 1;
   }
-  if (audience) await recordAudience(folders, audience);
-  console.log(await site.write());
+  if (audience) await recordAudience(site.seasons, audience);
+  console.log(await site.write({ onProgress: printProgress }));
   if (workflow) {
     await publisher.writeWorkflow(".", folders, out);
     console.log(
@@ -70,7 +69,7 @@ export async function siteCommand(options: OptionValues, folders: readonly strin
   } else if (objection === undefined && existsSync(".git") && !existsSync(workflowPath)) {
     console.log("To deploy the site to GitHub Pages on every push, run this command again with --workflow.");
   }
-  for (const message of await publisher.keepOutOfGit(folders)) console.error(message);
+  for (const message of await publisher.keepOutOfGit(site.seasons)) console.error(message);
   // The server keeps the process running.
   console.log(
     serve ? `Preview: ${(await startPreviewServer(out)).url} (Ctrl+C to stop)` : "To preview it, add --serve.",

@@ -30,7 +30,7 @@ export async function attachedGuideFolders(
   folders: readonly string[],
   seasons: readonly SeasonFolder[],
   registry: LabRegistry,
-): Promise<readonly string[]> {
+): Promise<readonly SeasonFolder[]> {
   // A file called guide.md need not be a session.
   const candidates = await Promise.all(
     (await guideFoldersBeside(folders)).map((folder) =>
@@ -43,9 +43,7 @@ export async function attachedGuideFolders(
   const borrowed = seasons
     .flatMap(({ season }) => (isGuideFolder(season) ? [] : publicSeason(season).sessions))
     .flatMap((session) => borrowGuides(session, lenders).borrowed ?? []);
-  return guides.flatMap(({ folder, season }) =>
-    borrowed.some((guide) => guide.season === publicSeason(season)) ? folder : [],
-  );
+  return guides.filter(({ season }) => borrowed.some((guide) => guide.season === publicSeason(season)));
 }
 
 /** Returns where the seasons' own simulations may be: in `labs`, or else in a guide folder. */

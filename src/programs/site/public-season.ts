@@ -31,7 +31,7 @@ import { folderName, projectRootOf, type SeasonFolder } from "./read-season-fold
 import { linesOf, type PublishedText, textsOf } from "./review";
 import { describeVersion, readFolderContents, SeasonFiles } from "./season-files";
 
-/** Call the functions after rendering, which decides what is copied. */
+/** Call the functions after `followFileLinks`, which decides what is copied. */
 interface PublishableSeason {
   readonly content: SiteSeason;
   readonly folder: string;

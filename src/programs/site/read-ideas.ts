@@ -7,7 +7,7 @@ import type { Doubt } from "./doubts";
 import { readText } from "./files";
 import { createLabRegistry, findUserLabs, shippedLabs } from "./read-labs";
 
-interface IdeaCatalogue {
+export interface IdeaCatalogue {
   readonly ideas: readonly Idea[];
   /** Those of them that the projects supplied. */
   readonly own: readonly Idea[];

@@ -36,7 +36,7 @@ export interface SeasonFolder {
   readonly files: readonly SessionFile[];
   /** The Markdown in the members-only folder: moved text, and minutes. */
   readonly ignored: readonly SessionFile[];
-  /** Parses a session's file. The results for `files` are cached. */
+  /** Parses a session's file. Each text is parsed only once. */
   readonly parsed: (file: SessionFile) => ParsedSession;
   /** The records of the last import, if there was one. */
   readonly imported: Readonly<Record<"page" | "corrections", string | undefined>>;
@@ -44,6 +44,8 @@ export interface SeasonFolder {
   readonly pages: Readonly<Record<string, string>>;
   /** Says where the group's calls are: its `where` fields, and the links that were moved out of its files. */
   readonly callLocations: readonly string[];
+  /** Whether a file names a simulation that the registry lacks. */
+  readonly lacksLab: boolean;
   /** Each has the form "FILE:LINE: message". */
   readonly errors: readonly string[];
   readonly warnings: readonly string[];
@@ -91,9 +93,18 @@ async function privateCopiesInFolders(folder: string, files: readonly SessionFil
 
 export async function readSeasonFolder(
   folder: string,
-  registry: LabRegistry,
+  labs: LabRegistry,
   preparsed?: PreparsedLookup,
 ): Promise<SeasonFolder> {
+  let lacksLab = false;
+  const registry: LabRegistry = {
+    ...labs,
+    lab(id) {
+      const lab = labs.lab(id);
+      lacksLab ||= !lab;
+      return lab;
+    },
+  };
   const source = await readText(join(folder, "season.md"));
   const found = (
     await Promise.all(["", `${questionsFolder}/`, `${remarksFolder}/`].map((inner) => readMarkdownFiles(folder, inner)))
@@ -109,13 +120,14 @@ export async function readSeasonFolder(
         "You can also write its sessions by hand (docs/reference/write-a-session.md).",
     );
   const all = [...files, ...originals.filter((file) => !texts.includes(file))];
-  const parses = new Map<SessionFile, ParsedSession>();
+  const parses = new Map<string, ParsedSession>();
+  const keyOf = (file: SessionFile): string => `${file.fileName}\n${file.source}`;
   const parsed: SeasonFolder["parsed"] = (file) =>
-    getOrInsert(parses, file, () => preparsed?.(file) ?? parseSession(file.source, file.fileName, registry));
+    getOrInsert(parses, keyOf(file), () => preparsed?.(file) ?? parseSession(file.source, file.fileName, registry));
   const ignored = (await Promise.all(ignoredFolders.map((inner) => readMarkdownFiles(folder, inner)))).flat();
   const isBuiltIn = files.every((file) => {
     const known = preparsed?.(file);
-    return known && parses.set(file, known);
+    return known && parses.set(keyOf(file), known);
   });
   const { season, problems, sessions } = readSeason(
     source,
@@ -179,6 +191,7 @@ export async function readSeasonFolder(
     imported: { page, corrections },
     pages,
     callLocations: [...locationsOf(season), ...(await readMovedCalls(folder))],
+    lacksLab,
     errors: [...blocking.map(describeCopy), ...loneCopies, ...conflicts, ...located("error")],
     warnings: [
       ...copies.filter((each) => !blocking.includes(each)).map(describeCopy),

@@ -8,8 +8,7 @@ import { namesIn } from "#reading/importer/season/plan";
 import { readStored, storedChanges, wholeTexts } from "#reading/importer/season/private-details";
 import { ignoreFile, mayPublish, membersOnlyFolder } from "#reading/publishing/audience";
 import { localFiles } from "./local-files";
-import { createLabRegistry } from "./read-labs";
-import { projectRootOf, readSeasonFolder } from "./read-season-folder";
+import { projectRootOf, type SeasonFolder } from "./read-season-folder";
 import { workflowPath } from "./workflow";
 import { editFiles } from "./write-files";
 
@@ -20,20 +19,23 @@ const isInRepository = (folder: string): boolean =>
  * Keeps these seasons' calls, extra columns and members-only papers out of Git. Returns a message for each move, and
  * for whatever is still exposed. A project with no sign of Git is left alone, and so is a season with `unsaved` files.
  */
-export async function keepOutOfGit(folders: readonly string[], unsaved: readonly string[] = []): Promise<string[]> {
+export async function keepOutOfGit(
+  seasons: readonly SeasonFolder[],
+  unsaved: readonly string[] = [],
+): Promise<string[]> {
   const messages: (string | undefined)[] = [];
-  for (const folder of folders) {
+  for (const season of seasons) {
+    const { folder } = season;
     const project = projectRootOf(folder);
     if (!isInRepository(resolve(project)) && !existsSync(join(project, workflowPath))) continue;
     const isSaved = !unsaved.some((file) => resolve(dirname(file)) === resolve(folder));
     ignoreMembersOnly(folder);
-    messages.push(isSaved ? await moveDetails(folder) : undefined, await ignorePapers(project));
+    messages.push(isSaved ? await moveDetails(season) : undefined, await ignorePapers(project));
   }
   return [...new Set(messages.flatMap((message) => message || []))];
 }
 
-async function moveDetails(folder: string): Promise<string> {
-  const { season } = await readSeasonFolder(folder, createLabRegistry([]));
+async function moveDetails({ folder, season }: SeasonFolder): Promise<string> {
   const stored = await readStored(localFiles, folder, namesIn(season));
   const { texts, notice } = storedChanges(stored, wholeTexts(stored));
   // Without a notice, the only change worth making returns the calls of a season that now publishes them.

@@ -39,7 +39,7 @@ export interface SeasonGate {
   readonly rules: GateRules;
   /** Those of season.md, the sessions, and their questions, remarks and minutes. */
   readonly doubts: readonly Doubt[];
-  /** A page is published only if a link leads to it, which is known after rendering. */
+  /** A page is published only if a link leads to it, which `followFileLinks` finds out. */
   readonly pageDoubts: (name: string) => readonly Doubt[];
 }
 

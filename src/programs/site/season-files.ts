@@ -119,7 +119,7 @@ export const formatSize = (bytes: number): string =>
   bytes < 950_000 ? `${Math.ceil(bytes / 1000)} kB` : `${(bytes / 1_000_000).toFixed(1)} MB`;
 
 export class SeasonFiles {
-  /** These fill up as pages are rendered. The maps' keys are paths on the site. */
+  /** These fill up as links are followed. The maps' keys are paths on the site. */
   readonly copies = new Map<string, Uint8Array>();
   readonly pages = new Map<string, { readonly name: string; readonly markdown: string }>();
   readonly descriptions: string[] = [];
@@ -130,6 +130,7 @@ export class SeasonFiles {
   readonly warnings: string[] = [];
   readonly #source: Source;
   readonly #results = new Map<string, PublishedFile | undefined>();
+  #isClosed = false;
 
   constructor(source: Source) {
     this.#source = source;
@@ -147,11 +148,17 @@ export class SeasonFiles {
   publish(written: string): PublishedFile | undefined {
     const name = this.#find(written);
     if (!this.#results.has(name)) {
+      if (this.#isClosed) throw new Error(`A page links to ${name}, which has not been checked. Nothing was written.`);
       const result = this.#tryToPublish(name);
       if (typeof result === "string") this.warnings.push(`${join(this.#source.folder, name)} is left out: ${result}`);
       this.#results.set(name, typeof result === "string" ? undefined : result);
     }
     return this.#results.get(name);
+  }
+
+  /** Makes `publish` throw for any further file, which would miss the gate and the review. */
+  close(): void {
+    this.#isClosed = true;
   }
 
   #find(written: string): string {

@@ -14,6 +14,7 @@ vi.mock("#programs/site/publishing", () => ({
     published: [],
     withheld: [],
     warnings: [],
+    seasons: [],
     unseen: [],
     write: async () => "",
   }),

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { beforeAll, expect, it, vi } from "vitest";
 import type { Services } from "#programs/host/commands/services";
 import type { CommandName } from "#programs/host/platform/commands";
-import type { PublishRequest } from "#programs/site/publishing";
+import type { PublishRequest, RenderProgress } from "#programs/site/publishing";
 import { projectRoot } from "#test/editor/paths";
 import { world } from "#test/support/stand-in/vscode";
 import { highlight, openPdf, pdfSaying, uriOf } from "#test/support/stand-in/window";
@@ -19,12 +19,18 @@ vi.mock("#programs/site/publishing", () => ({
     published: [],
     withheld: [],
     warnings: [],
+    seasons: [],
     unseen: [{ place: "Spring", lines: ["Words."] }],
-    write: async () => world.disk.put(`${out}/index.html`, "Words."),
+    async write({ isCancelled }: RenderProgress) {
+      await Promise.resolve();
+      if (isCancelled?.()) throw new Error("Publishing was cancelled.");
+      world.disk.put(`${out}/index.html`, "Words.");
+    },
   }),
   movePrivateText: async () => [],
   undoMove: () => {},
   withBorrowedGuides: async (folders: readonly string[]) => folders,
+  readFolders: async () => [],
   keepOutOfGit: async () => [],
   objectionToPages: async () => undefined,
   workflowPath: "site.yml",

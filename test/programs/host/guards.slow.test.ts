@@ -37,6 +37,7 @@ vi.mock("#programs/site/publishing", () => ({
     published: ["The schedule"],
     withheld: [],
     warnings: [],
+    seasons: [],
     unseen: site.unseen,
     write: async () => Object.assign(site, { out }).written.push(audience),
   }),

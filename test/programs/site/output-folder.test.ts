@@ -3,6 +3,7 @@ import { execFile } from "node:child_process";
 import { mkdirSync, rmSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
+import { readFolders } from "#programs/site/read-sources";
 import { checkOutputFolder, writeOutputFolder } from "#programs/site/output-folder";
 import { keepOutOfGit } from "#programs/site/repository";
 import { siteProject } from "#test/support/site-project";
@@ -38,9 +39,9 @@ it("rewrites only the files that have changed", async () => {
 it("runs Git only in a repository", async () => {
   const { root, season, write } = project();
   write("papers/members-only/tides.pdf", "");
-  await keepOutOfGit([season]);
+  await keepOutOfGit(await readFolders([season]));
   expect(execFile).not.toHaveBeenCalled();
   mkdirSync(join(root, ".git"));
-  await keepOutOfGit([season]);
+  await keepOutOfGit(await readFolders([season]));
   expect(execFile).toHaveBeenCalled();
 });

@@ -4,6 +4,7 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { addNotes } from "#reading/notes/notes";
 import { fingerprintOfBytes } from "#reading/papers/fingerprint";
+import { readFolders } from "#programs/site/read-sources";
 import { publishingHint } from "#programs/site/disclosure";
 import { prepareSite } from "#programs/site/publish";
 import { installationIn } from "#test/support/installation";
@@ -63,7 +64,7 @@ describe("a website's audience", () => {
     [{ guide: "internal" }, ["public"]],
   ])("is recorded in %j as %j", async (audiences, expected) => {
     const folders = foldersWith(audiences);
-    await recordAudience(folders, "public");
+    await recordAudience(await readFolders(folders), "public");
     expect(await Promise.all(folders.map((folder) => readAudience([folder])))).toEqual(expected);
     expect(readFileSync(join(folders[0]!, "season.md"), "utf8")).toContain("title: Club");
   });
@@ -71,7 +72,7 @@ describe("a website's audience", () => {
   it("replaces season.md in one step, so that an interruption cannot truncate it", async () => {
     const [folder = ""] = foldersWith({ spring: "internal" });
     linkSync(join(folder, "season.md"), join(folder, "before.txt"));
-    await recordAudience([folder], "public");
+    await recordAudience(await readFolders([folder]), "public");
     expect(["before.txt", "season.md"].map((name) => readFileSync(join(folder, name), "utf8"))).toEqual(
       ["internal", "public"].map((audience) => season(`audience: ${audience}`, "spring")),
     );

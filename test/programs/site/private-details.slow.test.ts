@@ -13,6 +13,7 @@ import { calendar } from "#reading/schedule/calendar";
 import { fieldsOf, parseDetails } from "#reading/season/members-only";
 import { textsAfterMove } from "#reading/season/moved-text";
 import { readSeason } from "#reading/season/read-season";
+import { readFolders } from "#programs/site/read-sources";
 import { redactSeason } from "#programs/site/private-text";
 import { createLabRegistry } from "#programs/site/read-labs";
 import { readSeasonFolder } from "#programs/site/read-season-folder";
@@ -121,7 +122,7 @@ it.each([
   expect(club.committed()).not.toMatch(/SEC\s*RET/);
   expect(club.read(details)).toContain("SECRETNEW");
   expect(club.read(details)).not.toMatch(/SECRET[2-5]/);
-  expect(await keepOutOfGit([club.folder])).toEqual([]);
+  expect(await keepOutOfGit(await readFolders([club.folder]))).toEqual([]);
 });
 
 const map = "https://maps.app.goo.gl/AbC123";
@@ -173,7 +174,7 @@ it("moves a call that was typed into the room, but leaves any other link there",
   await club.import(row("Attic"));
   club.edit("1-leases.md", "Attic", `Attic or ${call}`);
   club.edit("season.md", "---\n", "---\nwhere: Hall, see https://club.example/directions\n");
-  await keepOutOfGit([club.folder]);
+  await keepOutOfGit(await readFolders([club.folder]));
   expect(club.committed()).not.toContain("zoom");
   expect(club.read("season.md")).toContain("Hall, see https://club.example/directions");
   expect(club.location()).toEqual(["Attic", call]);
@@ -229,7 +230,7 @@ it("commits a column, or the calls, only once they are published", async () => {
   await club.import(sheet);
   expect(club.committed()).not.toContain("zoom");
   club.edit("season.md", "---\n", "---\npublish: [call-links]\n");
-  await keepOutOfGit([club.folder]);
+  await keepOutOfGit(await readFolders([club.folder]));
   expect(club.read("1-leases.md")).toContain(call);
 });
 
@@ -246,7 +247,8 @@ async function storedWhole() {
 
 it.each(["import", "publication"])("moves an existing season once, at its next %s", async (occasion) => {
   const club = await storedWhole();
-  const run = async () => (occasion === "import" ? club.import(sheet) : (await keepOutOfGit([club.folder])).join());
+  const run = async () =>
+    occasion === "import" ? club.import(sheet) : (await keepOutOfGit(await readFolders([club.folder]))).join();
   expect(await run()).toContain(`moved to ${details}`);
   expect(club.committed()).not.toContain("SECRET");
   expect(
@@ -264,10 +266,10 @@ it.each(["import", "publication"])("moves an existing season once, at its next %
 it("moves nothing while a file is unsaved, or is not UTF-8", async () => {
   const club = await storedWhole();
   const before = club.committed();
-  expect(await keepOutOfGit([club.folder], [join(club.folder, "season.md")])).toEqual([]);
+  expect(await keepOutOfGit(await readFolders([club.folder]), [join(club.folder, "season.md")])).toEqual([]);
   expect(club.committed()).toBe(before);
   club.write("1-leases.md", Buffer.concat([Buffer.from(club.read("1-leases.md")), Buffer.of(0xe9)]));
-  await expect(keepOutOfGit([club.folder])).rejects.toThrow(/1-leases.md.*UTF-8/);
+  await expect(keepOutOfGit(await readFolders([club.folder]))).rejects.toThrow(/1-leases.md.*UTF-8/);
   expect(club.read("group-page.md")).toBe(sheet);
 });
 
@@ -282,17 +284,17 @@ it("makes the members' papers ignore themselves, and says if Git already tracks 
   const club = repository();
   await club.import(sheet);
   club.write("../../papers/members-only/tides.pdf", "%PDF-1.4");
-  expect(await keepOutOfGit([club.folder])).toEqual([]);
+  expect(await keepOutOfGit(await readFolders([club.folder]))).toEqual([]);
   expect(club.committed()).not.toContain("tides.pdf");
   club.git("add", "--force", "papers");
-  expect(await keepOutOfGit([club.folder])).toEqual([expect.stringContaining("git rm --cached")]);
+  expect(await keepOutOfGit(await readFolders([club.folder]))).toEqual([expect.stringContaining("git rm --cached")]);
 });
 
 it("ignores a members-only folder that was made by hand", async () => {
   const { folder, write, committed, import: importPage } = repository();
   await importPage("Date,Paper\n2027-01-05,Leases\n2027-01-12,Logs\n");
   write("members-only/budget.md", "SECRET");
-  await keepOutOfGit([folder]);
+  await keepOutOfGit(await readFolders([folder]));
   expect(committed()).not.toContain("SECRET");
 });
 
@@ -303,7 +305,7 @@ it("neither commits nor quotes a sheet's text once it has been made private", as
   const text = read("1-leases.md");
   for (const [name, after] of textsAfterMove("1-leases.md", { text, moved: "" }, text.replace(/^presenter.*\n/m, "")))
     write(name, after);
-  await keepOutOfGit([folder]);
+  await keepOutOfGit(await readFolders([folder]));
   expect(committed()).not.toContain("Zqann");
   const { report } = await writeSeason(importSource(folder, "club.txt", sheet), folder, [], { usesSheet: true });
   expect(committed() + report + (await importPage(sheet))).not.toContain("Zqann");

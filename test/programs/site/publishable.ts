@@ -4,6 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
 import { decodeText } from "#reading/decode-text";
+import { readFolders } from "#programs/site/read-sources";
 import { DoubtError } from "#programs/site/doubts";
 import { movePrivateText, recordAudience } from "#programs/site/publishing";
 import { redactSeason } from "#programs/site/private-text";
@@ -44,7 +45,7 @@ export async function moveLosingNothing(folder: string, now?: number) {
 
 /** For a season that was written for 0.13. */
 export async function publishableAfterMove(folder: string, audience: "public" | "internal" = "public") {
-  await recordAudience([folder], audience);
+  await recordAudience(await readFolders([folder]), audience);
   await moveLosingNothing(folder, Date.UTC(2027, 0));
   return publishable(folder, audience);
 }

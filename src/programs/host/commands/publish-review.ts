@@ -2,10 +2,10 @@
 import * as vscode from "vscode";
 import { ellipsise, formatCount, lettersAndDigits } from "#base/text";
 import { hashText } from "#reading/hash";
-import type { PreparedSite } from "#programs/site/publishing";
+import type { SiteReport } from "#programs/site/publishing";
 import { showReadonlyDocument } from "../platform/readonly-document";
 
-const listsOf = ({ audience, published, withheld, warnings }: PreparedSite) =>
+const listsOf = ({ audience, published, withheld, warnings }: SiteReport) =>
   [
     [vscode.l10n.t("Warnings:"), warnings],
     [
@@ -16,7 +16,7 @@ const listsOf = ({ audience, published, withheld, warnings }: PreparedSite) =>
   ] as const;
 
 /** Opens the complete lists and the new text in an editor. */
-export function showContents(site: PreparedSite): Promise<void> {
+export function showContents(site: SiteReport): Promise<void> {
   const text = [...listsOf(site), ...site.unseen.map(({ place, lines }) => [`${place}:`, lines] as const)]
     .filter(([, lines]) => lines.length > 0)
     .map(([heading, lines]) => [heading, ...lines.map((line) => `  ${line}`), ""].join("\n"))
@@ -37,7 +37,7 @@ function shortList(heading: string, lines: readonly string[], linesMax: number):
 }
 
 /** Returns a list for each meeting or other place, for as many of them as fit in about `linesMax` lines. */
-function newTextLists(unseen: PreparedSite["unseen"], linesMax: number): readonly string[] {
+function newTextLists(unseen: SiteReport["unseen"], linesMax: number): readonly string[] {
   const lists: string[] = [];
   let room = linesMax;
   for (const [at, { place, lines }] of unseen.entries()) {
@@ -53,7 +53,7 @@ function newTextLists(unseen: PreparedSite["unseen"], linesMax: number): readonl
 }
 
 /** Text that the organiser has just `seen` in the paste box needs no second look, unless the site is open to anyone. */
-export function hasUnseenText({ audience, unseen }: PreparedSite, seen: readonly string[]): boolean {
+export function hasUnseenText({ audience, unseen }: SiteReport, seen: readonly string[]): boolean {
   const known = new Set(audience === "internal" ? seen.map(lettersAndDigits) : []);
   const isKnown = (text: string): boolean => known.has(lettersAndDigits(text));
   // A question is followed by its author.
@@ -61,7 +61,7 @@ export function hasUnseenText({ audience, unseen }: PreparedSite, seen: readonly
 }
 
 /** Returns whether the organiser lets the new text go out. An update omits the lists that are the same every week. */
-export async function confirmContents(site: PreparedSite, isUpdate: boolean): Promise<boolean> {
+export async function confirmContents(site: SiteReport, isUpdate: boolean): Promise<boolean> {
   const [warnings, ...standing] = listsOf(site);
   const lists = [warnings, ...(isUpdate ? [] : standing)].filter(([, lines]) => lines.length > 0);
   const linesMax = Math.floor(DIALOG_LINES_MAX / (lists.length + Math.sign(site.unseen.length)));

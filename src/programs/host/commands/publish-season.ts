@@ -5,7 +5,7 @@ import { errorMessage } from "#base/errors";
 import { isObject } from "#base/json";
 import { contains, exists, userHome } from "../platform/files";
 import { audienceOf } from "#reading/publishing/audience";
-import type { PreparedSite, PublishRequest, PreviewServer } from "#programs/site/publishing";
+import type { PreparedSite, PreviewServer, RenderProgress } from "#programs/site/publishing";
 import type { FeatureCommands } from "../platform/commands";
 import { lazy } from "../platform/lazy";
 import { withoutLinks } from "../platform/notification-text";
@@ -33,102 +33,113 @@ export function siteCommands(services: FeatureServices) {
   } satisfies FeatureCommands;
 }
 
+/** A request to publish, with its seasons and its folder chosen. */
+interface Job {
+  readonly publisher: Publisher;
+  readonly project: vscode.Uri;
+  readonly site: Site;
+  readonly out: vscode.Uri;
+  readonly chosen: ChosenCopies | undefined;
+  /** A scripted job asks nothing. An update asks only about new text. */
+  readonly mode: "scripted" | "update" | "full";
+  /** Whether the seasons and the folder are those of the last time. */
+  readonly isRemembered: boolean;
+  readonly seen: readonly string[];
+  readonly tell: (outcome: string) => void;
+}
+
+async function publishSeason(services: FeatureServices, subject: unknown, isUpdate: boolean): Promise<void> {
+  const job = await chooseJob(services, subject, isUpdate);
+  if (job) await publish(services, job);
+}
+
+async function publish(services: FeatureServices, job: Job): Promise<void> {
+  const { site, mode, isRemembered, tell } = job;
+  const publication = await prepare(services, job);
+  if (!publication) return;
+  if (publication.hasOwnCode && !vscode.workspace.isTrusted) return offerToTrust(tell, () => publish(services, job));
+  const needsReview = mode === "full" || (mode === "update" && hasUnseenText(publication, job.seen));
+  if (needsReview && !(await confirmContents(publication, isRemembered))) return;
+  const isWritten = await withProgress(vscode.l10n.t("Writing the website…"), async (progress) => {
+    await publication.write(progress);
+    return true;
+  });
+  if (!isWritten) return;
+  await job.chosen?.attach();
+  if (mode !== "scripted") await rememberSite(services, site);
+  const written = describeWritten(job);
+  const { length: warnings } = publication.warnings;
+  tell(warnings === 0 ? written : vscode.l10n.t("{0} Warnings: {1}.", written, warnings));
+  // A folder elsewhere is typically synced, so nothing is left to do, and a notification would cover a page's buttons.
+  const isFinished = isRemembered && !isInProject(job) && warnings === 0;
+  if (isFinished) vscode.window.setStatusBarMessage(`$(check) ${written}`, statusMs);
+  else void offerNextSteps(services, job, publication);
+  keepOutOfGit(job, publication.seasons).catch(showError);
+}
+
+/**
+ * Reads and checks the seasons. An answer to a doubt edits a file, so they are then read again. Returns undefined if
+ * the organiser cancels, or has been shown an error.
+ */
+async function prepare(services: FeatureServices, job: Job): Promise<PreparedSite | undefined> {
+  const request = {
+    folders: job.site.seasons.map(pathOf),
+    out: job.out.fsPath,
+    installation: services.context.extensionPath,
+    copies: job.chosen?.copies,
+    runsSimulations: vscode.workspace.isTrusted,
+  };
+  try {
+    return await withProgress(vscode.l10n.t("Preparing the website…"), async ({ isCancelled }) => {
+      const site = await job.publisher.prepareSite({ ...request, isCancelled });
+      return isCancelled() ? undefined : site;
+    });
+  } catch (error) {
+    const doubts = job.mode === "scripted" ? [] : doubtsIn(error);
+    const folders = ownFolders(job).map((path) => vscode.Uri.file(path));
+    if (doubts.length === 0) showFailure(services, error);
+    else if (await settleDoubts(services, doubts, folders)) return prepare(services, job);
+    else job.tell(vscode.l10n.t("The website was not written, because some of its text may be private."));
+    return undefined;
+  }
+}
+
 /**
  * A task or a keybinding can skip the questions by passing `season` (a folder's URI) and `to` (a Uri). An update reuses
- * the last seasons and folder, and asks only about text that is not on the site yet. A page passes the texts that the
- * organiser has just `seen`, and a function to which to `report` the outcome if notifications may be hidden.
+ * the last seasons and folder. A page passes the texts that the organiser has just `seen`, and a function to which to
+ * `report` the outcome if notifications may be hidden.
  */
-async function publishSeason(services: FeatureServices, subject: unknown, isUpdate: boolean): Promise<void> {
+async function chooseJob(services: FeatureServices, subject: unknown, isUpdate: boolean): Promise<Job | undefined> {
   const project = vscode.workspace.workspaceFolders?.[0]?.uri;
   if (!lazy.publishing || project?.scheme !== "file")
     throw new Error(
       vscode.l10n.t("To publish a website, first open a folder on your computer or on a remote machine."),
     );
   const { seen, report } = isObject(subject) ? subject : {};
-  const tell = (outcome: string): void =>
-    void (typeof report === "function" && Reflect.apply(report, undefined, [outcome]));
   const requestedFolder = seasonNameOf(subject);
   const to = outputUriOf(subject);
   await services.library.refresh();
   const catalogue = withoutGuideFolders(workspaceFirst(await services.library.catalogue()));
-  const isScripted = to !== undefined;
   const remembered = isUpdate ? lastSite(services, catalogue, requestedFolder) : undefined;
-  const site = isScripted
+  const site = to
     ? { seasons: catalogue.filter(({ folder }) => folder === requestedFolder), path: to.fsPath }
     : (remembered ?? (await askForSite(services, catalogue, requestedFolder)));
-  if (!site) return;
-  const { seasons } = site;
-  const out = isScripted ? to : resolveFolder(project, site.path);
-  const own = seasons.filter(({ origin }) => origin === "workspace");
+  if (!site) return undefined;
+  const own = site.seasons.filter(({ origin }) => origin === "workspace");
   const isInternal = audienceOf(own.map((entry) => entry.season)) === "internal";
-  const chosen = isScripted
-    ? undefined
-    : await (await loadAuthoring()).offerCopies(services, own, { isUpdate, isInternal });
-  if (!isScripted && !chosen) return;
-  await writeSite(services, {
+  const chosen = to ? undefined : await (await loadAuthoring()).offerCopies(services, own, { isUpdate, isInternal });
+  if (!to && !chosen) return undefined;
+  return {
     publisher: await lazy.publishing(),
     project,
     site,
-    out,
+    out: to ?? resolveFolder(project, site.path),
     chosen,
-    isScripted,
-    isUpdate,
+    mode: to ? "scripted" : isUpdate ? "update" : "full",
     isRemembered: remembered !== undefined,
     seen: Array.isArray(seen) ? seen.map(String) : [],
-    tell,
-  });
-}
-
-/** A request to publish, with all its questions answered. */
-interface Job extends Pick<Published, "publisher" | "project" | "out"> {
-  readonly site: Site;
-  readonly chosen: ChosenCopies | undefined;
-  readonly isScripted: boolean;
-  readonly isUpdate: boolean;
-  readonly isRemembered: boolean;
-  readonly seen: readonly string[];
-  readonly tell: (outcome: string) => void;
-}
-
-async function writeSite(services: FeatureServices, job: Job): Promise<void> {
-  const { publisher, project, site, out, isScripted, isUpdate, isRemembered, seen, tell } = job;
-  const { seasons } = site;
-  const isTrusted = vscode.workspace.isTrusted;
-  const publication = await prepareWithProgress(services, publisher, {
-    folders: seasons.map(pathOf),
-    out: out.fsPath,
-    copies: job.chosen?.copies,
-    runsSimulations: isTrusted,
-  }).catch(async (error: unknown) => {
-    const doubts = isScripted ? [] : doubtsIn(error);
-    if (doubts.length === 0) return showFailure(services, error);
-    if (
-      await settleDoubts(
-        services,
-        doubts,
-        ownFolders({ seasons }).map((path) => vscode.Uri.file(path)),
-      )
-    )
-      await writeSite(services, job);
-    else tell(vscode.l10n.t("The website was not written, because some of its text may be private."));
-  });
-  if (!publication) return;
-  if (publication.hasOwnCode && !isTrusted) return offerToTrust(tell, () => writeSite(services, job));
-  const needsReview = !isUpdate || hasUnseenText(publication, seen);
-  if (!isScripted && needsReview && !(await confirmContents(publication, isRemembered && isUpdate))) return;
-  const progress = { location: vscode.ProgressLocation.Notification, title: vscode.l10n.t("Writing the website…") };
-  await vscode.window.withProgress(progress, () => publication.write());
-  await job.chosen?.attach();
-  if (!isScripted) await rememberSite(services, site);
-  const published = { publisher, publication, seasons, out, project };
-  const written = describeWritten(published);
-  const { length: warnings } = publication.warnings;
-  tell(warnings === 0 ? written : vscode.l10n.t("{0} Warnings: {1}.", written, warnings));
-  // A folder elsewhere is typically synced, so nothing is left to do, and a notification would cover a page's buttons.
-  const isFinished = isRemembered && !isInProject(published) && warnings === 0;
-  if (isFinished) vscode.window.setStatusBarMessage(`$(check) ${written}`, statusMs);
-  else void offerNextSteps(services, published);
-  keepOutOfGit(published).catch(showError);
+    tell: (outcome) => void (typeof report === "function" && Reflect.apply(report, undefined, [outcome])),
+  };
 }
 
 /** A guide folder is published with the sessions that borrow from it, so it is offered only if there is no season. */
@@ -233,24 +244,18 @@ async function askForFolder({ memory }: FeatureServices): Promise<string | undef
 
 const pathOf = ({ folder }: SeasonEntry): string => vscode.Uri.parse(folder, true).fsPath;
 
-/** Returns undefined if publishing was cancelled. */
-async function prepareWithProgress(
-  { context }: FeatureServices,
-  { prepareSite }: Publisher,
-  request: Omit<PublishRequest, "installation">,
-): Promise<PreparedSite | undefined> {
-  const options = {
-    location: vscode.ProgressLocation.Notification,
-    title: vscode.l10n.t("Preparing the website…"),
-    cancellable: true,
-  };
+/** Returns undefined if the step fails after it has been cancelled. */
+async function withProgress<T>(
+  title: string,
+  step: (progress: Required<RenderProgress>) => Promise<T>,
+): Promise<T | undefined> {
+  const options = { location: vscode.ProgressLocation.Notification, title, cancellable: true };
   return vscode.window.withProgress(options, async (progress, token) => {
     const onProgress = (done: number, total: number): void =>
       progress.report({ increment: 100 / total, message: vscode.l10n.t("{0} of {1} sessions", done, total) });
     const isCancelled = (): boolean => token.isCancellationRequested;
     try {
-      const site = await prepareSite({ ...request, installation: context.extensionPath, isCancelled, onProgress });
-      return isCancelled() ? undefined : site;
+      return await step({ isCancelled, onProgress });
     } catch (error) {
       if (isCancelled()) return undefined;
       throw error;
@@ -278,19 +283,11 @@ const unsavedFiles = (): readonly string[] =>
     .filter(({ isDirty, isUntitled }) => isDirty && !isUntitled)
     .map(({ uri }) => uri.fsPath);
 
-interface Published {
-  readonly publisher: Publisher;
-  readonly publication: PreparedSite;
-  readonly seasons: readonly SeasonEntry[];
-  readonly out: vscode.Uri;
-  readonly project: vscode.Uri;
-}
-
 const statusMs = 30_000;
 
-const isInProject = ({ out, project }: Published): boolean => contains(project, out);
+const isInProject = ({ out, project }: Job): boolean => contains(project, out);
 
-const describeWritten = ({ out }: Published): string =>
+const describeWritten = ({ out }: Job): string =>
   unsavedFiles().length > 0
     ? vscode.l10n.t("Wrote the website to “{0}”, without your unsaved changes.", out.fsPath)
     : vscode.l10n.t("Wrote the website to “{0}”.", out.fsPath);
@@ -299,20 +296,20 @@ const describeWritten = ({ out }: Published): string =>
  * Offers follow-up actions. A notification closes when a button is pressed, so it is shown again with the remaining
  * ones.
  */
-async function offerNextSteps(services: FeatureServices, published: Published): Promise<void> {
-  const { publisher, publication, project } = published;
+async function offerNextSteps(services: FeatureServices, job: Job, publication: PreparedSite): Promise<void> {
+  const { publisher, project } = job;
   const hasWorkflow = await exists(vscode.Uri.joinPath(project, publisher.workflowPath));
   const mayDeploy =
     !hasWorkflow &&
-    isInProject(published) &&
+    isInProject(job) &&
     (await publisher.objectionToPages(project.fsPath, publication.audience)) === undefined;
   const steps = new Map([
-    [vscode.l10n.t("Preview"), () => preview(services, published)],
+    [vscode.l10n.t("Preview"), () => preview(services, job)],
     [vscode.l10n.t("List Contents"), () => showContents(publication)],
-    ...(mayDeploy ? [[vscode.l10n.t("Add Pages Workflow"), () => addWorkflow(published)] as const] : []),
+    ...(mayDeploy ? [[vscode.l10n.t("Add Pages Workflow"), () => addWorkflow(job)] as const] : []),
   ]);
   const { length: warnings } = publication.warnings;
-  const written = describeWritten(published);
+  const written = describeWritten(job);
   const message = warnings === 0 ? written : vscode.l10n.t("{0} Warnings: {1}. See List Contents.", written, warnings);
   // The editor hides an unanswered notification after ten seconds.
   const status = vscode.window.setStatusBarMessage(`$(check) ${written}`);
@@ -325,7 +322,7 @@ async function offerNextSteps(services: FeatureServices, published: Published): 
   status.dispose();
 }
 
-async function preview({ context }: FeatureServices, { publisher, out }: Published): Promise<void> {
+async function preview({ context }: FeatureServices, { publisher, out }: Job): Promise<void> {
   const server = previews.get(out.fsPath) ?? (await publisher.startPreviewServer(out.fsPath));
   if (!previews.has(out.fsPath)) context.subscriptions.push(server);
   previews.set(out.fsPath, server);
@@ -334,17 +331,22 @@ async function preview({ context }: FeatureServices, { publisher, out }: Publish
 }
 
 /** Omits the built-in seasons: they are not in the repository, and the CLI publishes them when given no folder. */
-const ownFolders = ({ seasons }: Pick<Published, "seasons">): readonly string[] =>
-  seasons.filter(({ origin }) => origin === "workspace").map(pathOf);
+const ownFolders = ({ site }: Job): readonly string[] =>
+  site.seasons.filter(({ origin }) => origin === "workspace").map(pathOf);
 
-async function addWorkflow(published: Published): Promise<void> {
-  const { publisher, out, project } = published;
-  await publisher.writeWorkflow(project.fsPath, ownFolders(published), out.fsPath);
+async function addWorkflow(job: Job): Promise<void> {
+  const { publisher, out, project } = job;
+  await publisher.writeWorkflow(project.fsPath, ownFolders(job), out.fsPath);
   await vscode.window.showTextDocument(vscode.Uri.joinPath(project, publisher.workflowPath));
-  keepOutOfGit(published).catch(showError);
+  // The seasons may have changed while the notification was open.
+  publisher
+    .readFolders(ownFolders(job))
+    .then((seasons) => keepOutOfGit(job, seasons))
+    .catch(showError);
 }
 
-async function keepOutOfGit(published: Published): Promise<void> {
-  const messages = await published.publisher.keepOutOfGit(ownFolders(published), unsavedFiles());
+async function keepOutOfGit(job: Job, seasons: PreparedSite["seasons"]): Promise<void> {
+  const own = seasons.filter(({ folder }) => ownFolders(job).includes(folder));
+  const messages = await job.publisher.keepOutOfGit(own, unsavedFiles());
   if (messages.length > 0) void vscode.window.showWarningMessage(messages.join(" "));
 }

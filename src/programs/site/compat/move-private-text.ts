@@ -271,7 +271,7 @@ export async function movePrivateText(
 export async function withBorrowedGuides(folders: readonly string[]): Promise<readonly string[]> {
   const registry = createLabRegistry(shippedLabs);
   const seasons = await Promise.all(folders.map((folder) => readSeasonFolder(folder, registry)));
-  return [...folders, ...(await attachedGuideFolders(folders, seasons, registry))];
+  return [...folders, ...(await attachedGuideFolders(folders, seasons, registry)).map(({ folder }) => folder)];
 }
 
 /** Throws, and changes nothing, if any of the files has been edited since the move. */

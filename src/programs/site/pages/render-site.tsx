@@ -65,7 +65,6 @@ export function* renderSite(site: SiteContent): Generator<SiteFile> {
       yield [paperDescriptionsPath(path), JSON.stringify(paperDescriptions(site, session))];
       if (remarks.size > 0) yield [remarksPath(path), JSON.stringify(Object.fromEntries(remarks))];
     }
-    // Rendering a page adds its linked pages to `files.pages`, so this loop visits them too.
     for (const [path, { name, markdown }] of source.files.pages)
       yield file(path, plainPage(site, source, name, markdown));
     if (source.isListed) yield* renderCalendars(site, source);
@@ -75,6 +74,11 @@ export function* renderSite(site: SiteContent): Generator<SiteFile> {
   yield [searchCorpusPath, JSON.stringify({ labs, sessions } satisfies SearchCorpus)];
 }
 
+export const logoOf = (site: SiteContent): string | undefined =>
+  isLibrary(site)
+    ? site.assets + iconPath
+    : groupSetting(site, ({ season, files }) => season.logo && files.publish(season.logo)?.path);
+
 function* renderBrand(site: SiteContent): Generator<SiteFile, Brand> {
   const accent = groupSetting(site, ({ season }) => season.accent) ?? (isLibrary(site) ? libraryAccent : groupAccent);
   const colours = brandStyleSheet(accent);
@@ -82,9 +86,7 @@ function* renderBrand(site: SiteContent): Generator<SiteFile, Brand> {
   const styleSheet = `brand/${contentHash([colours])}.css`;
   const monogramPath = `brand/${contentHash([monogram])}.svg`;
   yield [styleSheet, colours];
-  const logo = isLibrary(site)
-    ? site.assets + iconPath
-    : groupSetting(site, ({ season, files }) => season.logo && files.publish(season.logo)?.path);
+  const logo = logoOf(site);
   if (logo === undefined) yield [monogramPath, monogram];
   return { styleSheet, logo: logo ?? monogramPath };
 }
@@ -105,7 +107,7 @@ function* renderCalendars({ now, previousCalendars }: SiteContent, source: SiteS
   }
 }
 
-function plainPage(site: SiteContent, source: SiteSeason, name: string, markdown: string): SitePage {
+export function plainPage(site: SiteContent, source: SiteSeason, name: string, markdown: string): SitePage {
   const root = "../../../";
   const [heading = "", title = name.replace(/\.md$/i, "")] = /^\s*# +(.*)/.exec(markdown) ?? [];
   return {

@@ -152,6 +152,10 @@ function breaksBetween(season: Season, session: Session, next: Session | undefin
   });
 }
 
+/** Whether a session's row links to its readings, slides and minutes. */
+export const hasFullRow = (session: Session): boolean =>
+  !session.cancelled && !session.openSlot && (isMeeting(session) || Boolean(session.closing));
+
 type RowProps = Entry & { readonly site: SiteContent; readonly details: readonly string[] };
 
 function Row(props: RowProps): JSX.Element {
@@ -159,7 +163,7 @@ function Row(props: RowProps): JSX.Element {
   const day = dayOf(source.season, session);
   if (session.cancelled) return <DayOff day={day} text={`Cancelled: ${withCurlyQuotes(session.title)}`} />;
   if (session.openSlot) return <OpenSlot {...props} />;
-  if (!isMeeting(session) && !session.closing) return <DayOff day={day} text={session.title} />;
+  if (!hasFullRow(session)) return <DayOff day={day} text={session.title} />;
   const { guide, lab } = guideAndLabOf(site, props);
   const page = entryPath(props);
   const readings = assignedReadings(session);

@@ -40,6 +40,9 @@ const root = "../../";
 
 export const eventPath = (entry: Entry): string => entryPath(entry).replace(/html$/, "meeting.ics");
 
+export const hasGuideLayout = ({ source, session }: Entry): boolean =>
+  holdsGuides(source) || isGuideFolder(source.season) || Boolean(session.closing);
+
 /** `text` is the HTML that holds the session's own text, as the page shows it. */
 export function sessionPage(site: SiteContent, entry: Entry): SitePage & { readonly text: string } {
   const { source, session } = entry;
@@ -70,9 +73,7 @@ export function sessionPage(site: SiteContent, entry: Entry): SitePage & { reado
         </span>
       </p>
     ),
-    ...(holdsGuides(source) || isGuideFolder(source.season) || session.closing
-      ? guideLayout(props)
-      : meetingLayout(props)),
+    ...(hasGuideLayout(entry) ? guideLayout(props) : meetingLayout(props)),
   };
 }
 

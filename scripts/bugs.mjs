@@ -1,4 +1,5 @@
-// `npm run bugs [-- NAME… --alone --skip-baseline]`: checks that each bug in test/tools/bugs/ is caught by its recorded test.
+// `npm run bugs [-- NAME… --alone --skip-baseline]`: checks that each bug in test/tools/bugs/ is caught by its
+// recorded test.
 import { parseArgs } from "node:util";
 import { importTypeScript } from "./import-typescript.mjs";
 

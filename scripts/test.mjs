@@ -1,21 +1,10 @@
-// `npm test` runs the quick tier.
+// `npm test` checks types and style, builds, and runs the quick tests. docs/contributing/testing.md has the details.
 //
-//   --since COMMIT    counts everything since that commit as edited, and not only what is uncommitted
-//   --cheap SECONDS   runs every file that costs at most this much
-//   --full            runs both tiers, or with --remaining only what the quick tier left out
-//   --record-costs    writes a full run's times to test/costs.json
-import { parseArgs } from "node:util";
+//   npm test -- ARGUMENT…         passes file names or options, such as --changed, to Vitest's projects for Node
+//   npm test -- STAGE ARGUMENT…   runs one stage of test/tools/stages/stages.ts, after those that it needs
+//   npm test -- remaining         runs the stages that the last `npm test` left out, and reports on both runs
 import { importTypeScript } from "./import-typescript.mjs";
 import { npmCommand } from "./project.mjs";
 
-const flag = { type: "boolean" };
-const text = { type: "string" };
-const { values } = parseArgs({
-  options: { since: text, cheap: text, full: flag, remaining: flag, "record-costs": flag },
-});
-const cheapSeconds = values.cheap === undefined ? undefined : Number(values.cheap);
-if (Number.isNaN(cheapSeconds)) throw new Error(`--cheap takes a number of seconds, not “${values.cheap}”.`);
-const selection = values.remaining ? "remaining" : values.full ? "full" : "quick";
-const { runTiers } = await importTypeScript("test/tools/stages/all.ts");
-const options = { since: values.since, cheapSeconds, recordsCosts: values["record-costs"] };
-process.exitCode = (await runTiers(selection, npmCommand(), options)) ? 0 : 1;
+const { runTests } = await importTypeScript("test/tools/stages/main.ts");
+process.exitCode = (await runTests(process.argv.slice(2), npmCommand())) ? 0 : 1;

@@ -38,29 +38,29 @@ jobs:
           cache: npm
       # Most of the other properties take their seeds in order. A run of the privacy property takes two seconds.
       - run: >-
-          npm run test:unit --
-          property/drafts property/notes-file property/planner property/privacy property/schedules property/sheet
-          property/ways-out publishing/random-text
+          npm test --
+          /drafts.property /notes-file.property /planner.property /privacy.property /schedules.property
+          /sheet.property /ways-out.property
         env:
           FUZZ_RUNS: 50
 
-  quick:
-    name: npm test on ${{ matrix.os }}
+  node:
+    name: The tests in Node on ${{ matrix.os }}
     strategy:
       fail-fast: false
       matrix:
         os: [windows-latest, macos-latest]
     runs-on: ${{ matrix.os }}
-    timeout-minutes: 20
+    timeout-minutes: 60
     steps:
       - uses: actions/checkout@v6
-        with:
-          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
           node-version: 26
           cache: npm
-      - run: npm test -- --cheap 20
+      - run: npm test
+      - run: npm test -- slow
+      - run: npm test -- simulations
 
   desktop:
     name: Host suite in VS Code ${{ matrix.editor }} on ${{ matrix.os }}
@@ -81,9 +81,9 @@ jobs:
           node-version: 26
           cache: npm
       - if: runner.os != 'Linux'
-        run: npm run test:host
+        run: npm test -- host
       - if: runner.os == 'Linux'
-        run: xvfb-run --auto-servernum --server-args="-screen 0 1440x900x24" npm run test:host -- --skip-web
+        run: xvfb-run --auto-servernum --server-args="-screen 0 1440x900x24" npm test -- host
       - if: failure()
         uses: actions/upload-artifact@v6
         with:
@@ -105,9 +105,9 @@ jobs:
           node-version: 26
           cache: npm
       - if: runner.os != 'Linux'
-        run: npm run test:desktop
+        run: npm test -- desktop
       - if: runner.os == 'Linux'
-        run: xvfb-run --auto-servernum --server-args="-screen 0 1440x900x24" npm run test:desktop
+        run: xvfb-run --auto-servernum --server-args="-screen 0 1440x900x24" npm test -- desktop
       - if: always()
         uses: actions/upload-artifact@v6
         with:
@@ -117,15 +117,12 @@ jobs:
             out/results
 
   full:
-    name: Both tiers on Linux
+    name: Every stage on Linux
     # Later releases may give WebKit's driver another package name.
     runs-on: ubuntu-24.04
     timeout-minutes: 120
     steps:
       - uses: actions/checkout@v6
-        with:
-          # The history chooses which sweeps run.
-          fetch-depth: 0
       - uses: actions/setup-node@v6
         with:
           node-version: 26

@@ -1,5 +1,5 @@
 // The README's first steps, and the tasks after them, from an empty window with default settings on a small laptop. The
-// same steps run in the desktop editor (desktop.config.ts).
+// same steps run in the desktop editor (`npm test -- desktop`).
 import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { Frame, Page } from "playwright-core";

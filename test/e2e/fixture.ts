@@ -1,5 +1,5 @@
-// The fixture for end-to-end tests: the packaged extension in a real editor, which is VS Code's server or, with
-// desktop.config.ts, the desktop application. Each file gets its own window, workspace, settings and storage. Call
+// The fixture for end-to-end tests: the packaged extension in a real editor, which is VS Code's server or, in the
+// `desktop` project, the desktop application. Each file gets its own window, workspace, settings and storage. Call
 // `const session = useSession({ … })` at the top of a file, and `session()` inside its tests.
 import { mkdtempSync } from "node:fs";
 import { join } from "node:path";

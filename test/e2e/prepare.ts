@@ -10,7 +10,7 @@ import { findVsix } from "#test/editor/vsix";
 declare module "vitest" {
   interface ProvidedContext {
     readonly editor: { readonly url: string; readonly authority: string; readonly folder: string };
-    /** Set by desktop.config.ts, which provides no `editor`. */
+    /** Set by the `desktop` project, which provides no `editor`. */
     readonly isDesktop?: boolean;
   }
 }

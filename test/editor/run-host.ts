@@ -1,5 +1,5 @@
-// Runs the suites that need an extension host (Node and web), and writes their results to out/results/.
-// `--grep PATTERN` runs only the matching tests, in Node's host. `--skip-web` omits the web suite.
+// Runs the suite for Node's extension host, or with `--web` that for the web's, and writes its results to out/results/.
+// `--grep PATTERN` runs only the matching tests, in Node's host.
 // READER_EDITOR=download|server chooses the editor.
 import { appendFileSync, chmodSync, mkdirSync, readFileSync, writeFileSync } from "node:fs";
 import { rm } from "node:fs/promises";
@@ -8,15 +8,15 @@ import { parseArgs } from "node:util";
 import { runTests } from "@vscode/test-electron";
 import { hasDisplay } from "../../scripts/launcher/display";
 import { outPath, projectRoot, temporaryFolder } from "./paths";
-import { lineOf, readResults } from "#test/tools/stages/results";
+import { countResults, lineOf, parseResults } from "#test/tools/stages/results";
 import { GREP_VARIABLE, RESULTS_VARIABLE } from "./results";
 import { QUIET, UNATTENDED_FLAGS } from "./settings";
 
 const DOWNLOADS = "https://update.code.visualstudio.com/api/releases/stable";
 const PROBE_MS = 3000;
 
-const options = { grep: { type: "string" }, "skip-web": { type: "boolean" } } as const;
-const { grep, "skip-web": skipsWeb } = parseArgs({ options }).values;
+const options = { grep: { type: "string" }, web: { type: "boolean" } } as const;
+const { grep, web } = parseArgs({ options }).values;
 
 type EditorSource = "download" | "server";
 
@@ -79,7 +79,7 @@ async function runSuite(suite: "host" | "web", editor: EditorSource): Promise<bo
     // Windows cannot delete open files, and the editor's helper processes may outlive it.
     await rm(scratch, { recursive: true, force: true, maxRetries: 5 }).catch(console.warn);
   }
-  const { passed, failures, ended } = readResults(readFileSync(file, "utf8"));
+  const { passed, failures, ended } = countResults(parseResults(readFileSync(file, "utf8")));
   // A run that fails without naming a failing test is itself a failure.
   if (failure !== undefined && failures.length === 0) {
     const message = failure instanceof Error ? failure.message : String(failure);
@@ -91,8 +91,6 @@ async function runSuite(suite: "host" | "web", editor: EditorSource): Promise<bo
   return ended && failure === undefined && failures.length === 0;
 }
 
-const editor = await chooseEditor();
-const all = [await runSuite("host", editor)];
 // The web host is reached through the server's page, which is available only on Linux.
-if (process.platform === "linux" && grep === undefined && !skipsWeb) all.push(await runSuite("web", "server"));
-process.exitCode = all.every((passed) => passed) ? 0 : 1;
+const hasPassed = await (web ? runSuite("web", "server") : runSuite("host", await chooseEditor()));
+process.exitCode = hasPassed ? 0 : 1;

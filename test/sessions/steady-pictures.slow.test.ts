@@ -18,7 +18,7 @@ import { labOf } from "#reading/model/scene";
 import { layOutDiagram } from "#simulator/views/diagram/lay-out-diagram";
 import { distance, type Rect } from "#simulator/views/draw/geometry";
 import { scenarioRun } from "#test/simulations/scenario-run";
-import { isSwept, isTested, testedLabs } from "#test/simulations/selection";
+import { isTested, testedLabs } from "#test/simulations/selection";
 import { shippedSeasons } from "#test/reading/session/shipped-sessions";
 
 const size = { width: 600, height: 480 };
@@ -99,7 +99,7 @@ it.runIf(isTested("primary-backup"))("a violation does not replace the timeline 
 });
 
 describe("the nodes stay where they are", () => {
-  it.each(testedLabs.filter(({ id }) => isSwept(id, 3, 0)))("in $id", (lab) => {
+  it.each(testedLabs)("in $id", (lab) => {
     const starts = [...sceneEnds(lab.id), ...(severalDrawings.has(lab.id) ? scenarioEnds(lab) : [])];
     const found = starts.flatMap((start) => movements(start).map((when) => ({ id: start.scenario.id, when })));
     const [, ...known] = knownMoves[lab.id] ?? [];

@@ -1,5 +1,5 @@
 // A sweep over every combination of scenario, setting, size or theme would take an hour, so by default it visits a
-// sample. EXHAUSTIVE=1 visits them all. `test/simulations/selection.ts` rotates the samples of the simulations' sweeps.
+// fixed sample. EXHAUSTIVE=1 visits them all.
 export const isExhaustive = process.env["EXHAUSTIVE"] === "1";
 
 /** Returns one item in every `stride`. Successive values of `turn` return different items, and together all of them. */

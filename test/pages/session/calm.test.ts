@@ -7,7 +7,7 @@ import type { Lab } from "#simulator/lab-kit/lab";
 import { labs } from "#simulations/index";
 import { statedRules } from "#simulations/descriptions";
 import { wear } from "../player/colours";
-import { selectedIds } from "#test/tools/stages/selected-labs";
+import { selectedIds } from "#test/simulations/selected-labs";
 import { besideText, playBeside, printed, textIsRead, useTool } from "../paper-parts";
 import { openReadIt, sessionFrom, stating } from "../session-page";
 import { openingScenario } from "#simulator/lab-kit/settings";

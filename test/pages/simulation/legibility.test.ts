@@ -1,9 +1,8 @@
-// The text of the built-in pictures, measured in a browser. Each run takes a fifth of the frames in rotation.
+// The text of the built-in pictures, measured in a browser. It takes a fixed fifth of the frames.
 // `npm run bench legibility` takes them all, and can save a picture of each fault.
 import type { Page } from "playwright-core";
 import { afterAll, beforeAll, expect, test } from "vitest";
 import { sharedBrowser } from "#test/editor/browser";
-import { rotation } from "#test/simulations/selection";
 import { allFrames, isFlagship } from "../legibility/frames";
 import { describeFinding, inspectFrames, openFramePage } from "../legibility/inspect";
 import type { FramePage } from "../legibility/page";
@@ -22,7 +21,7 @@ test(
   "the text of Summer 2021 and Raft is always legible, and that of 99% of the other frames",
   { timeout: LIMIT_MS },
   async () => {
-    const findings = await inspectFrames(page, oneIn(STRIDE, allFrames, rotation));
+    const findings = await inspectFrames(page, oneIn(STRIDE, allFrames, 1));
     const faulty = findings.filter(({ faults }) => faults.length > 0);
     expect(faulty.filter(({ frame }) => isFlagship(frame)).map(describeFinding)).toEqual([]);
     const others = findings.filter(({ frame }) => !isFlagship(frame));

@@ -1,4 +1,4 @@
-// The one test of privacy that `npm test` runs after any edit. Keep it quick.
+// A published season holds nothing private. `npm test` relies on this test, so keep it quick.
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { folderWith, publishable, publishableAfterMove } from "./publishable";

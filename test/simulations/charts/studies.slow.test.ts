@@ -16,7 +16,7 @@ import { findTextProblems } from "#test/simulator/views/text-problems";
 import { isOfSummer2021 } from "./summer-2021";
 import { findMisprints } from "./printed-values";
 import { oneIn } from "#test/support/sample";
-import { rotation, testedStudies } from "../selection";
+import { testedStudies } from "../selection";
 
 const panels = [
   { width: 328, height: 480 },
@@ -46,7 +46,7 @@ const averagedFindings = new Set(
   oneIn(
     24,
     testedStudies.flatMap(({ findings }) => findings),
-    rotation,
+    1,
   ),
 );
 

@@ -14,7 +14,7 @@ import { labFrom } from "#test/support/own-lab";
 import { oneIn } from "#test/support/sample";
 import { builtInSources, editedCopy } from "../edited-copy";
 import { scenarioOf, scenarioRun } from "../scenario-run";
-import { isTested, isThorough, testedRows } from "../selection";
+import { isTested, testedRows } from "../selection";
 
 describe.each(testedRows(Object.entries(builtInSources)))("the source of %s", (id, { entry, modules }) => {
   it("compiles as a user's file, and plays its scenarios as the built-in simulation does", () => {
@@ -23,8 +23,7 @@ describe.each(testedRows(Object.entries(builtInSources)))("the source of %s", (i
     expect(likelyOriginal(own, scenarioIds)).toBe(id);
     // The hashes below cover the explanations, so they also show that no step is taken for a departure.
     const copy = asCopyOf(own, original);
-    // The smoke test plays and draws every scenario again. The tutorial copies Raft.
-    if (isThorough(id) || id === "raft") expect(smokeTest(copy)).toBeUndefined();
+    expect(smokeTest(copy)).toBeUndefined();
     expect(copy.smallest).toEqual(original.smallest);
     expect(oneIn(3, copy.scenarios, 0).map((scenario) => traceHash(scenarioRun(copy, scenario)))).toEqual(
       oneIn(3, original.scenarios, 0).map((scenario) => traceHash(scenarioRun(original, scenario))),

@@ -428,7 +428,7 @@ describe.each(
   });
 });
 
-/** The rule that each short lesson's moral credits. The longer ones play the run without it (`lessons.slow.test.ts`). */
+/** The rule that each short lesson's moral credits. `lessons.slow.test.ts` plays the longer ones without it. */
 const causes: readonly (readonly [string, string])[] = [
   ["snapshots", "underWay"],
   ["chain-replication", "missing"],

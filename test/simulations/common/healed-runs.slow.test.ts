@@ -8,7 +8,7 @@ import { playHealedRuns } from "#simulator/lab-kit/checks/survey/recovery";
 import { surveyLab } from "#simulator/lab-kit/checks/survey/survey";
 import type { Lab } from "#simulator/lab-kit/lab";
 import { builtInSources, editedCopy } from "../edited-copy";
-import { isSwept, isTested, testedLabs } from "../selection";
+import { isTested, testedLabs } from "../selection";
 
 function firstFinding(lab: Lab): string | undefined {
   for (const finding of playHealedRuns(lab, claimsOf(lab))) if (finding) return describeFinding(lab, finding);
@@ -23,18 +23,15 @@ it.each(testedLabs.filter(({ liveness }) => liveness?.parameters["crashes"]))(
   },
 );
 
-it.runIf(isTested("raft") && isSwept("raft", 3, 1))(
-  "finds the endless election of a Pre-Vote that ignores a lagging voter",
-  () => {
-    const source = Object.values(builtInSources["raft"]!.modules).join("");
-    const [before] = /term: granted \? term : server\.currentTerm.*?term !== server\.currentTerm \+ 1/s.exec(source)!;
-    const after = before
-      .replace("granted ? term : server.currentTerm", "server.currentTerm")
-      .replace("return adoptTerm(server, term, here)", "return server")
-      .replace("term !== server.currentTerm + 1", "term < server.currentTerm");
-    expect(firstFinding(editedCopy("raft", before, after))).toMatch(/does not recover.*no leader/);
-  },
-);
+it.runIf(isTested("raft"))("finds the endless election of a Pre-Vote that ignores a lagging voter", () => {
+  const source = Object.values(builtInSources["raft"]!.modules).join("");
+  const [before] = /term: granted \? term : server\.currentTerm.*?term !== server\.currentTerm \+ 1/s.exec(source)!;
+  const after = before
+    .replace("granted ? term : server.currentTerm", "server.currentTerm")
+    .replace("return adoptTerm(server, term, here)", "return server")
+    .replace("term !== server.currentTerm + 1", "term < server.currentTerm");
+  expect(firstFinding(editedCopy("raft", before, after))).toMatch(/does not recover.*no leader/);
+});
 
 it.runIf(isTested("cops"))("finds a COPS node that ignores the replies to its dep_checks", () => {
   const silent = editedCopy("cops", "needs.filter((one) => one.version !== version)", "needs");

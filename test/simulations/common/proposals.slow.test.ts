@@ -19,7 +19,7 @@ import { compare, report } from "../referees/compare";
 import { referees } from "../referees/index";
 import { runsWithProposal } from "../referees/runs";
 import { scenarioSection } from "../transcript";
-import { isSwept, isTested, testedLabs } from "../selection";
+import { isTested, testedLabs } from "../selection";
 
 function check(lab: Lab, proposal: LabProposal, bounds = defaultSearchBounds) {
   const result = runToEnd(judgeProposal(lab, proposal, bounds));
@@ -37,11 +37,6 @@ const isInTranscript = (lab: Lab, { ownSettings }: LabProposal, id: string): boo
       Object.entries(ownSettings ?? {}).every(([name, value]) => rule.broken.parameters[name] === value),
   );
 
-/** These few searches take most of the time, so the protocols take turns to repeat them. */
-const isLongSearch = ({ result }: LabProposal): boolean =>
-  result?.searches.some(({ states }) => states > 500_000) === true;
-const isUpdating = process.env["npm_lifecycle_event"] === "transcripts";
-
 const wordsIn = (text: string): number => text.split(" ").length;
 
 /** Lists each callout of a stored run once, and its violations. */
@@ -57,15 +52,7 @@ function calloutsOf(lab: Lab, scenario: Scenario): string {
 }
 
 describe.each(testedLabs.filter(({ proposals }) => proposals.length > 0))("proposals", (lab) => {
-  const shorter = lab.proposals.filter((proposal) => !isLongSearch(proposal));
-  const repeatsAll = isSwept(lab.id, 3, 0) || isUpdating || shorter.length === lab.proposals.length;
-
-  it.each(repeatsAll ? [] : shorter)(`have the stored verdict in ${lab.id}: $id`, (proposal) => {
-    const { result, isControlled } = check(lab, proposal);
-    expect([JSON.stringify(result), isControlled]).toEqual([JSON.stringify(proposal.result), true]);
-  });
-
-  it.runIf(repeatsAll)(`have the stored verdicts of ${lab.id}`, async () => {
+  it(`have the stored verdicts of ${lab.id}`, async () => {
     const lines = lab.proposals.map((proposal) => {
       const { result, verdict, isControlled } = check(lab, proposal);
       expect([verdict, result.doubt, isControlled], proposal.id).toEqual([proposal.verdict, undefined, true]);

@@ -4,7 +4,7 @@ import { uniqueBy } from "#base/maps";
 import { labs } from "#simulations/index";
 import { recoveries } from "../recovery/index";
 import { baseline, openingCrashes, singleFaults } from "./single-fault-runs";
-import { isSwept, testedRows } from "../selection";
+import { testedRows } from "../selection";
 
 /** Enough failures to show a pattern. */
 const shown = 12;
@@ -32,8 +32,7 @@ it("switches no recovery on that a student would find off", () => {
 describe.each(testedRows(entries))("%s", (_, lab, recovery) => {
   const { scenarios, blocks = [] } = recovery;
 
-  // Every protocol also meets random faults in `hostile.slow.test.ts`.
-  it.runIf(isSwept(lab.id, 2, 0))("stays safe after any single fault, and finishes unless it is known to block", () => {
+  it("stays safe after any single fault, and finishes unless it is known to block", () => {
     const failures: string[] = [];
     const unused = new Set(blocks);
     for (const workload of scenarios) {

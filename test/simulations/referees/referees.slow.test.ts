@@ -7,7 +7,7 @@ import { compare, report } from "./compare";
 import { edits } from "./edits";
 import { referees } from "./index";
 import { runsOf, runsWithEveryRule } from "./runs";
-import { isSwept, testedLabs } from "../selection";
+import { testedLabs } from "../selection";
 
 /** Multiplies the number of random runs that the referees see. */
 const askedEffort = process.env["REFEREE_EFFORT"];
@@ -15,7 +15,6 @@ const effort = Number(askedEffort ?? 1);
 
 describe.each(testedLabs)("the referees of $id", (lab) => {
   const own = referees[lab.id] ?? {};
-  const isRefereed = askedEffort !== undefined || isSwept(lab.id, 2, 1);
 
   it("cover every invariant", () => {
     const invariants = lab.build(modelCheckingSetup(lab)).properties.filter(({ kind }) => kind === "always");
@@ -24,7 +23,7 @@ describe.each(testedLabs)("the referees of $id", (lab) => {
     expect(Object.keys(own).sort()).toEqual(judged.map(({ id }) => id).sort());
   });
 
-  it.runIf(isRefereed)("each object to some run, but never to one that is said to hold", () => {
+  it("each object to some run, but never to one that is said to hold", () => {
     const firedByEdits = edits.filter((edit) => edit.lab === lab.id).map(({ breaks }) => breaks);
     // common/proposals.slow.test.ts checks that these fire.
     const firedByProposals = lab.proposals.flatMap(({ result }) => result?.run?.property ?? []);
@@ -40,7 +39,7 @@ describe.each(testedLabs)("the referees of $id", (lab) => {
     expect(silent()).toEqual([]);
   });
 
-  it.runIf(isRefereed).each(edits.filter((edit) => edit.lab === lab.id))("agree with a copy about $bug", (edit) => {
+  it.each(edits.filter((edit) => edit.lab === lab.id))("agree with a copy about $bug", (edit) => {
     const { breaks, replace, rarity = 1 } = edit;
     const copy = editedCopy(lab.id, ...replace);
     const { fired, missed } = compare(own, runsWithEveryRule(copy, effort * rarity));

@@ -1,11 +1,11 @@
-// The part of `rules-on.slow.test.ts` that `npm test` has time for, after an edit to a protocol or to the engine.
+// The part of `rules-on.slow.test.ts` that `npm test` has time for.
 import { expect, it } from "vitest";
 import { modelCheckingSetup } from "#simulator/lab-kit/checks/ablation";
 import { claimsOf } from "#simulator/lab-kit/checks/survey/claims";
 import { declaredSetups, variedSetups } from "#simulator/lab-kit/checks/survey/configurations";
 import { raft } from "#simulations/index";
 import type { Lab } from "#simulator/lab-kit/lab";
-import { isTested, isThorough, testedLabs } from "../selection";
+import { isTested, testedLabs } from "../selection";
 import { CONTROL_STATES, playUntimed, searchStates } from "./search";
 
 const STATES = 1000;
@@ -13,28 +13,12 @@ const STATES = 1000;
 const BYTES = 2 ** 22;
 const RUNS = 3;
 
-/** The protocols that the guides of Summer 2021 list. */
-const SUMMER_2021 = [
-  "anti-entropy",
-  "clocks",
-  "consistency",
-  "f4",
-  "grpc",
-  "multi-paxos",
-  "paxos",
-  "physical-clocks",
-  "spanner",
-];
-
-it.each(testedLabs.filter(({ id }) => SUMMER_2021.includes(id) || id === "raft" || isThorough(id)))(
-  "a short search finds no violation in $id",
-  (lab) => {
-    const subject = { lab, claims: claimsOf(lab) };
-    const variedSetup = variedSetups(lab, subject.claims);
-    expect(declaredSetups(lab).flatMap((setup) => searchStates(subject, setup, STATES, BYTES))).toEqual([]);
-    for (let seed = 1; seed <= RUNS; seed++) expect(playUntimed(subject, variedSetup(seed), seed)).toEqual([]);
-  },
-);
+it.each(testedLabs)("a short search finds no violation in $id", (lab) => {
+  const subject = { lab, claims: claimsOf(lab) };
+  const variedSetup = variedSetups(lab, subject.claims);
+  expect(declaredSetups(lab).flatMap((setup) => searchStates(subject, setup, STATES, BYTES))).toEqual([]);
+  for (let seed = 1; seed <= RUNS; seed++) expect(playUntimed(subject, variedSetup(seed), seed)).toEqual([]);
+});
 
 // A stale read takes two elections, which is deeper than a short search goes.
 it.runIf(isTested("raft"))("Raft serves no stale read", () => {

@@ -2,10 +2,21 @@
 // a run can leave one in the working tree.
 import { execFileSync, spawn, spawnSync } from "node:child_process";
 import { once } from "node:events";
-import { closeSync, cpSync, existsSync, openSync, readFileSync, rmSync, symlinkSync, writeFileSync } from "node:fs";
-import { join } from "node:path";
+import {
+  closeSync,
+  cpSync,
+  existsSync,
+  mkdirSync,
+  openSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from "node:fs";
+import { dirname, join } from "node:path";
 import { editorHome, outPath, projectRoot, temporaryFolder } from "#test/editor/paths";
-import type { Entry } from "../stages/results";
+import { RESULTS_VARIABLE } from "#test/editor/results";
+import { type Entry, parseResults } from "../stages/results";
 import { type Bug, type Suite, testPattern } from "./bug";
 
 /** A quick build keeps the posters and first paints in dist/, and reuses the excerpts. */
@@ -25,7 +36,8 @@ export class ProjectCopy {
   /** Aborting `signal` ends the running command, whose caller then rejects. */
   constructor(signal: AbortSignal) {
     this.#signal = signal;
-    const listing = ["ls-files", "-z", "--cached", "--others", "--exclude-standard"];
+    // Git ignores the generated sources, which the copy needs too.
+    const listing = ["ls-files", "-z", "--cached", "--others", "--exclude-standard", "--exclude=!/src/**"];
     const files = execFileSync("git", listing, { cwd: projectRoot, encoding: "utf8" }).split("\0").filter(Boolean);
     for (const path of [...files, ...BUILT].filter((each) => existsSync(join(projectRoot, each))))
       cpSync(join(projectRoot, path), join(this.#root, path), { recursive: true, verbatimSymlinks: true });
@@ -47,20 +59,21 @@ export class ProjectCopy {
 
   /** Returns whether the build succeeded. */
   build(suite: Suite): Promise<boolean> {
-    return this.#run("scripts/build.mjs", "--quick", ...(suite === "host" ? ["--test"] : []));
+    return this.#run(["scripts/build.mjs", "--quick", ...(suite === "host" ? ["--test"] : [])]);
   }
 
   /** Runs only the tests that are recorded for these bugs, and returns their results. */
   async test(suite: Suite, bugs: readonly Bug[]): Promise<readonly Entry[]> {
     const results = join(this.#root, `out/results/${suite}.jsonl`);
-    rmSync(results, { force: true });
+    mkdirSync(dirname(results), { recursive: true });
+    writeFileSync(results, "");
     const pattern = bugs.map(testPattern).join("|");
-    const config = suite === "pages" ? "test/pages/vitest.config.ts" : "test/vitest.config.ts";
-    const vitest = ["node_modules/vitest/vitest.mjs", "run", "--config", config, "--maxWorkers=1", "-t", pattern];
-    if (suite === "host") await this.#run("out/editor/run-host.mjs", "--grep", pattern);
-    else await this.#run(...vitest, ...new Set(bugs.map(({ testFile }) => testFile)));
-    const lines = existsSync(results) ? readFileSync(results, "utf8").split("\n").slice(0, -1) : [];
-    return lines.map((line) => JSON.parse(line) as Entry);
+    const vitest = ["node_modules/vitest/vitest.mjs", "run", "--config=test/vitest.config.ts", "--maxWorkers=1"];
+    const files = new Set(bugs.map(({ testFile }) => testFile));
+    const args =
+      suite === "host" ? ["out/editor/run-host.mjs", "--grep", pattern] : [...vitest, "-t", pattern, ...files];
+    await this.#run(args, { [RESULTS_VARIABLE]: results });
+    return parseResults(readFileSync(results, "utf8"));
   }
 
   remove(): void {
@@ -68,10 +81,10 @@ export class ProjectCopy {
     rmSync(this.#root, { recursive: true, force: true, maxRetries: 5 });
   }
 
-  async #run(...args: readonly string[]): Promise<boolean> {
+  async #run(args: readonly string[], env: NodeJS.ProcessEnv = {}): Promise<boolean> {
     const child = spawn(process.execPath, args, {
       cwd: this.#root,
-      env: { ...process.env, READER_EDITOR_HOME: editorHome(), READER_WAIT_MS: String(WAIT_MS) },
+      env: { ...process.env, ...env, READER_EDITOR_HOME: editorHome(), READER_WAIT_MS: String(WAIT_MS) },
       stdio: ["ignore", this.#log, this.#log],
       signal: this.#signal,
     });

@@ -12,7 +12,7 @@ type Verdict = "caught" | "missed" | "no longer applies" | "not judged";
 interface Options {
   /** Gives each bug a round of its own. */
   readonly isAlone: boolean;
-  /** Assumes that the tests pass without the bugs, as after a passing run of the full tier. */
+  /** Assumes that the tests pass without the bugs, as after a passing full run. */
   readonly skipsBaseline: boolean;
 }
 

@@ -1,10 +1,7 @@
-// Chooses the mutants and the tests for `npm run mutation`, and counts its verdicts. Paths start at the project's root.
+// Chooses the mutants for `npm run mutation`, and counts its verdicts. Paths start at the project's root.
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
 import { parseAst } from "rolldown/parseAst";
-import { chooseFiles, CI_SECONDS } from "../stages/choose-files";
-import { ImportGraph } from "../stages/import-graph";
-import { listTestFiles } from "../stages/test-files";
 
 const AREAS = {
   notes: /^src\/programs\/host\/notes\//,
@@ -14,9 +11,6 @@ const AREAS = {
   "notes-page": /^src\/programs\/webview\/notes\//,
 };
 type Area = keyof typeof AREAS;
-
-/** These tests read the source as text, so they would object to Stryker's switches. */
-const READS_SOURCE = /\/(fence|documents|bugs|manifest|tokens)\.test\.ts$/;
 
 interface Position {
   readonly line: number;
@@ -93,16 +87,6 @@ export function drawSample(mutants: readonly Mutant[], size: number, seed: strin
 
 export const survivorsIn = (verdicts: readonly Mutant[], areas: readonly Area[]): readonly Mutant[] =>
   verdicts.filter(({ fileName, status }) => isIn(areas, fileName) && status !== "Killed" && status !== "Timeout");
-
-/** Returns the files that CI runs on every system, if they load code in one of the areas. */
-export function testsOf(areas: readonly Area[]): readonly string[] {
-  const graph = new ImportGraph(process.cwd());
-  // Every simulation's tests load the privacy filter, without using it.
-  return chooseFiles(listTestFiles(), [], graph, CI_SECONDS)
-    .cheap.map(({ path }) => path)
-    .filter((path) => !READS_SOURCE.test(path) && !path.startsWith("test/simulations/"))
-    .filter((path) => [...graph.distancesFrom(path).keys()].some((module) => isIn(areas, module)));
-}
 
 /** Counts the mutants by area and status. */
 export function countVerdicts(verdicts: readonly Mutant[]): Record<string, Record<string, number>> {

@@ -1,33 +1,32 @@
-// The ordinary configuration, adapted for `npm run mutation`.
-import { relative } from "node:path";
+// The configuration of the tests in Node, adapted for `npm run mutation`.
 import { defineConfig } from "vitest/config";
 import { BaseSequencer, type TestSpecification } from "vitest/node";
-import { projectRoot } from "../../editor/paths.ts";
-import { listTestFiles } from "../stages/test-files.ts";
-import base from "../../vitest.config.ts";
+import { inNode, shared } from "../stages/vitest-options.ts";
 
-const costs = new Map(listTestFiles().map(({ path, seconds }) => [path, seconds]));
-const costOf = ({ moduleId }: TestSpecification): number =>
-  costs.get(relative(projectRoot, moduleId).replaceAll("\\", "/")) ?? 0;
+const isSlow = ({ moduleId }: TestSpecification): boolean => moduleId.includes(".slow.test.");
 
-/** The first failure ends a mutant's run, so the cheap files go first. */
-class CheapestFirst extends BaseSequencer {
+/** The first failure ends a mutant's run, so the quick files go first. */
+class QuickFirst extends BaseSequencer {
   override sort(files: TestSpecification[]): Promise<TestSpecification[]> {
-    return Promise.resolve(files.toSorted((one, other) => costOf(one) - costOf(other)));
+    return Promise.resolve(files.toSorted((one, other) => Number(isSlow(one)) - Number(isSlow(other))));
   }
 }
 
+/** These tests read the source as text, so they would object to Stryker's switches. */
+const READS_SOURCE = "**/{manifest,tokens}{,.slow}.test.ts";
+
 export default defineConfig({
-  ...base,
+  ...shared,
   plugins: [
-    ...(base.plugins ?? []),
+    ...shared.plugins,
     // Stryker asks for threads, which take no V8 options.
     { name: "forks", configureVitest: ({ project }) => void (project.config.pool = "forks") },
   ],
   test: {
-    ...base.test,
+    ...shared.test,
+    ...inNode("test/{programs,reading}/**/*.test.{ts,tsx}", READS_SOURCE),
     setupFiles: ["test/support/seed.ts", "test/tools/mutation/no-shrinking.ts", "test/support/isolate-mocks.ts"],
-    sequence: { sequencer: CheapestFirst },
+    sequence: { sequencer: QuickFirst },
     reporters: [{}],
   },
 });

@@ -1,68 +1,45 @@
 // The results format: one JSON line per test event, written immediately so that finished tests are still reported if
 // the stage crashes or is killed. This file has no imports, because it also runs in the web extension host.
 
-export type Entry =
-  | { readonly is: "started" | "passed" | "skipped"; readonly title: string }
-  | { readonly is: "failed"; readonly title: string; readonly message: string }
-  /** A file has finished. Counts as neither a pass nor a failure. */
-  | { readonly is: "over"; readonly title: string }
-  /** Follows a file's last test, and repeats its counts. */
-  | ({ readonly is: "file" } & FileResults)
-  /** The last line of a stage that ran to completion. */
-  | { readonly is: "ended" };
-
-export interface Failure {
+interface Subject {
   readonly title: string;
+  /** The test's file. Only Vitest's results have it. */
+  readonly file?: string;
+}
+
+export interface Failure extends Subject {
   readonly message: string;
 }
 
-export interface Counts {
-  readonly passed: number;
-  readonly skipped: number;
-  readonly failures: readonly Failure[];
-}
-
-export interface FileResults extends Counts {
-  readonly path: string;
-  /** CPU time on Linux, and elapsed time elsewhere. */
-  readonly seconds: number;
-}
-
-export interface Results extends Counts {
-  readonly files: readonly FileResults[];
-  /** The tests that had started but not finished when the last line was written. */
-  readonly running: readonly string[];
-  readonly ended: boolean;
-}
+export type Entry =
+  /** "over" marks the end of a file, and counts as neither a pass nor a failure. */
+  | ({ readonly is: "started" | "passed" | "skipped" | "over" } & Subject)
+  | ({ readonly is: "failed" } & Failure)
+  /** The last line of a stage that ran to completion. */
+  | { readonly is: "ended" };
 
 export const lineOf = (entry: Entry): string => `${JSON.stringify(entry)}\n`;
 
 /** Parses a stage's results so far, ignoring a last line that was truncated by a kill. */
-export function readResults(text: string): Results {
-  const entries = text
+export const parseResults = (text: string): readonly Entry[] =>
+  text
     .split("\n")
     .slice(0, -1)
     .map((line) => JSON.parse(line) as Entry);
+
+export const countResults = (entries: readonly Entry[]) => ({
+  passed: entries.filter(({ is }) => is === "passed").length,
+  skipped: entries.filter(({ is }) => is === "skipped").length,
+  failures: entries.filter((entry) => entry.is === "failed"),
+  ended: entries.some(({ is }) => is === "ended"),
+});
+
+/** Returns the tests and files that have started but not finished. */
+export function stillRunning(entries: readonly Entry[]): readonly string[] {
   const running = new Set<string>();
-  const failures: Failure[] = [];
-  const files: FileResults[] = [];
-  let passed = 0;
-  let skipped = 0;
-  let ended = false;
   for (const entry of entries) {
-    if (entry.is === "ended") {
-      ended = true;
-      continue;
-    }
-    if (entry.is === "file") {
-      files.push(entry);
-      continue;
-    }
     if (entry.is === "started") running.add(entry.title);
-    else running.delete(entry.title);
-    if (entry.is === "passed") passed += 1;
-    if (entry.is === "skipped") skipped += 1;
-    if (entry.is === "failed") failures.push({ title: entry.title, message: entry.message });
+    else if (entry.is !== "ended") running.delete(entry.title);
   }
-  return { passed, skipped, failures, files, running: [...running], ended };
+  return [...running];
 }

@@ -1,173 +1,135 @@
-// Runs one stage of `npm test` and collects its results, however it exits.
+// Runs one stage of the tests and collects its results, however it exits.
 import { spawn } from "node:child_process";
-import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
-import { measureCpu } from "./cpu-time";
-import { type Counts, type FileResults, readResults } from "./results";
+import { existsSync, readFileSync, rmSync, statSync } from "node:fs";
+import { RESULTS_VARIABLE } from "#test/editor/results";
+import { countResults, type Entry, type Failure, parseResults, stillRunning } from "./results";
+
+export type Command = readonly [string, ...string[]];
 
 export interface Stage {
-  readonly name: string;
-  readonly command: readonly [string, ...string[]];
-  /** Additional environment variables. */
-  readonly env?: NodeJS.ProcessEnv;
-  /** The Node tests to run. `TEST_LIST` names a file that lists them, since Windows limits a command's length. */
-  readonly testFiles?: readonly string[];
-  /** The names of its results files. A stage without any counts as a single test. */
-  readonly results?: readonly string[];
-  /** Returns the command that runs only these test files. With it, a file that fails gets one more try. */
-  readonly rerun?: (paths: readonly string[]) => Stage["command"];
-  /** The stages whose output this one needs. It waits for any that another lane has yet to finish. */
+  readonly command: Command;
+  /** Whether the command writes a results file. Otherwise the stage counts as a single test. */
+  readonly hasResults?: boolean;
+  /**
+   * Whether a file that fails is run once more. Vitest's `retry` would repeat only the test, in the window that the
+   * file's tests share, and would not repeat a failed `beforeAll`.
+   */
+  readonly retries?: boolean;
+  /** The stages whose output this one reads. */
   readonly needs?: readonly string[];
-  /** Why the stage cannot run on this machine. */
-  readonly skip?: string | undefined;
+  readonly needsLinux?: boolean;
 }
 
-export interface Surroundings {
+export interface Context {
+  readonly name: string;
   readonly root: string;
-  readonly env: NodeJS.ProcessEnv;
-  /** Returns the path of the named results file. */
-  readonly fileOf: (name: string) => string;
+  readonly resultsFile: string;
   /** How long a stage may go without a test event before it is considered hung. There is no limit on its total time. */
   readonly silenceMs: number;
   /** Aborts the running stage. */
   readonly signal: AbortSignal;
 }
 
-export interface Outcome extends Counts {
+export interface Outcome {
   readonly seconds: number;
-  /** The CPU time of all the stage's processes, including any rerun. Undefined outside Linux. */
-  readonly cpuSeconds?: number | undefined;
-  readonly files: readonly FileResults[];
-  /** The first results of the files that passed only when they were rerun. */
-  readonly flaky: readonly FileResults[];
+  readonly passed: number;
+  readonly skipped: number;
+  readonly failures: readonly Failure[];
+  /** The failures in files that passed when they were run again. */
+  readonly flaky: readonly Failure[];
 }
 
-type Attempt = Counts & Pick<Outcome, "files" | "cpuSeconds">;
-
-const oneFailure = (title: string, message: string): Counts => ({
+export const notRun = (name: string, reason: string): Outcome => ({
+  seconds: 0,
   passed: 0,
   skipped: 0,
-  failures: [{ title, message }],
-});
-
-export const total = (all: readonly Counts[]): Counts => ({
-  passed: all.reduce((sum, { passed }) => sum + passed, 0),
-  skipped: all.reduce((sum, { skipped }) => sum + skipped, 0),
-  failures: all.flatMap(({ failures }) => failures),
-});
-
-export const notRun = ({ name }: Stage, reason: string): Outcome => ({
-  ...oneFailure(name, `not run, because ${reason}`),
-  seconds: 0,
-  files: [],
+  failures: [{ title: name, message: `not run, because ${reason}` }],
   flaky: [],
 });
 
-export async function runStage(stage: Stage, around: Surroundings): Promise<Outcome> {
-  const started = Date.now();
-  const first = await attempt(stage, around);
-  const failed = first.files.filter(({ failures }) => failures.length > 0).map(({ path }) => path);
-  const command = failed.length > 0 && !around.signal.aborted && stage.rerun?.(failed);
-  if (command) console.log(`\n=== ${stage.name}: rerunning ${failed.join(", ")}`);
-  const outcome = command ? withRerun(first, await attempt({ ...stage, command }, around)) : { ...first, flaky: [] };
-  return { ...outcome, seconds: (Date.now() - started) / 1000 };
-}
+const failedFiles = (entries: readonly Entry[]): ReadonlySet<string> =>
+  new Set(countResults(entries).failures.flatMap(({ file }) => file ?? []));
 
-/** A file's second results replace its first. Any other failure stands, such as a crash or an unhandled error. */
-function withRerun(first: Attempt, second: Attempt): Omit<Outcome, "seconds"> {
-  const again = new Map(second.files.map((file) => [file.path, file]));
-  const replaced = first.files.filter(({ path }) => again.has(path));
-  const { passed, skipped, failures } = total(replaced);
-  const standing = first.failures.filter(({ title }) => !failures.some((failure) => failure.title === title));
+/** A run with extra arguments is for debugging, so it is not retried. */
+export async function runStage(stage: Stage, args: readonly string[], context: Context): Promise<Outcome> {
+  const started = Date.now();
+  const first = await attempt(stage, args, context);
+  const retried = stage.retries && args.length === 0 && !context.signal.aborted ? [...failedFiles(first)] : [];
+  if (retried.length > 0) console.log(`\n=== ${context.name}: rerunning ${retried.join(", ")}`);
+  const second = retried.length > 0 ? await attempt(stage, retried, context) : [];
+  // A file's second results replace its first. Any other failure stands, such as a crash or an unhandled error.
+  const rerun = new Set(second.flatMap((entry) => (entry.is === "over" ? entry.title : [])));
+  const recovered = rerun.difference(failedFiles(second));
   return {
-    ...total([{ passed: first.passed - passed, skipped: first.skipped - skipped, failures: standing }, second]),
-    cpuSeconds: first.cpuSeconds && first.cpuSeconds + (second.cpuSeconds ?? 0),
-    files: first.files.map((file) => again.get(file.path) ?? file),
-    flaky: replaced.filter((file) => file.failures.length > 0 && again.get(file.path)?.failures.length === 0),
+    ...countResults([...first.filter((entry) => entry.is === "ended" || !rerun.has(entry.file ?? "")), ...second]),
+    flaky: countResults(first).failures.filter(({ file = "" }) => recovered.has(file)),
+    seconds: (Date.now() - started) / 1000,
   };
 }
 
-async function attempt({ name, command, env, testFiles, results = [] }: Stage, around: Surroundings): Promise<Attempt> {
-  const paths = results.map(around.fileOf);
-  for (const path of paths) rmSync(path, { force: true });
-  const list = testFiles && around.fileOf(`files of ${name}`);
-  if (list) writeFileSync(list, JSON.stringify(testFiles));
-  const variables = { ...around.env, ...env, TEST_LIST: list };
-  const { ending, cpuSeconds } = await run(command, paths, { ...around, env: variables });
-  const all = results.map((each, at) => resultsIn(each, paths[at] ?? "", ending));
-  const counts = results.length === 0 && ending === undefined ? { passed: 1, skipped: 0, failures: [] } : total(all);
-  const unexplained = ending !== undefined && counts.failures.length === 0 ? [oneFailure(name, ending)] : [];
-  return { ...total([counts, ...unexplained]), files: all.flatMap(({ files }) => files), cpuSeconds };
+/** Returns the command's results, with one more failure if they are incomplete or do not explain its exit code. */
+async function attempt(stage: Stage, args: readonly string[], context: Context): Promise<readonly Entry[]> {
+  const { name, resultsFile } = context;
+  rmSync(resultsFile, { force: true });
+  const problem = await run([...stage.command, ...args], context);
+  const entries = existsSync(resultsFile) ? parseResults(readFileSync(resultsFile, "utf8")) : [];
+  const failing = (message: string): readonly Entry[] => [...entries, { is: "failed", title: name, message }];
+  const { passed, failures, ended } = countResults(entries);
+  if (stage.hasResults && !ended)
+    return failing([problem ?? "it ended early", "Still running:", ...stillRunning(entries)].join("\n"));
+  if (failures.length > 0) return entries;
+  if (problem !== undefined) return failing(problem);
+  if (!stage.hasResults) return [{ is: "passed", title: name }];
+  // An argument such as --changed may rightly select nothing.
+  return passed === 0 && args.length === 0 ? failing("it ran no test") : entries;
 }
 
-/** Reads a results file. An incomplete file counts as one more failure, which names the tests that were running. */
-function resultsIn(name: string, path: string, ending = "it ended early"): Attempt {
-  if (!existsSync(path)) return { ...oneFailure(name, `It left no results: ${ending}.`), files: [] };
-  const { passed, skipped, failures, files, running, ended } = readResults(readFileSync(path, "utf8"));
-  const counts = { passed, skipped, failures };
-  if (!ended) {
-    const where = running.length === 0 ? "No test was running." : `Still running:\n${running.join("\n")}`;
-    return { ...total([counts, oneFailure(`${name}, not finished`, `${ending}\n${where}`)]), files };
-  }
-  return { ...(passed + failures.length === 0 ? oneFailure(name, "It ran no test.") : counts), files };
-}
-
-interface Exit extends Pick<Outcome, "cpuSeconds"> {
-  /** The reason for a failure, or undefined on success. */
-  readonly ending: string | undefined;
-}
-
-/** Runs a program and cleans up its child processes. */
-function run([program, ...args]: Stage["command"], files: readonly string[], around: Surroundings): Promise<Exit> {
-  const { root, env, silenceMs, signal } = around;
-  const windows = process.platform === "win32";
-  return new Promise((done) => {
-    let cut: string | undefined;
+/** Runs a program and cleans up its child processes. Returns the reason for a failure, or undefined on success. */
+function run([program, ...args]: Command, { root, resultsFile, silenceMs, signal }: Context) {
+  const { promise, resolve } = Promise.withResolvers<string | undefined>();
+  const isWindows = process.platform === "win32";
+  const child = spawn(program, args, {
+    cwd: root,
+    // Vite would warn on every run that the package, whose bundles are CommonJS, is not of type "module".
+    env: { ...process.env, [RESULTS_VARIABLE]: resultsFile, VITE_CONFIG_NATIVE_IGNORE_WARNING: "true" },
+    stdio: ["ignore", "inherit", "inherit"],
     // A separate process group, so that stopping the stage also stops its children.
-    const child = spawn(program, args, {
-      cwd: root,
-      env,
-      stdio: ["ignore", "inherit", "inherit"],
-      detached: !windows,
-    });
-    const stopMeasuring = child.pid === undefined ? undefined : measureCpu(child.pid);
-    const kill = (by: NodeJS.Signals): void => {
-      try {
-        if (windows || child.pid === undefined) child.kill(by);
-        else process.kill(-child.pid, by);
-      } catch {
-        // It has already exited.
-      }
-    };
-    const end = (why: string): void => {
-      if (cut !== undefined) return;
-      cut = why;
-      kill("SIGTERM");
-      setTimeout(() => kill("SIGKILL"), 10_000).unref();
-    };
-    const stop = (): void => end("it was interrupted");
-    const started = Date.now();
-    const watch = setInterval(
-      () => {
-        const heard = Math.max(
-          started,
-          ...files.filter((file) => existsSync(file)).map((file) => statSync(file).mtimeMs),
-        );
-        if (Date.now() - heard > silenceMs)
-          end(`it was ended, because no test had started or finished for ${Math.round(silenceMs / 60_000)} minutes`);
-      },
-      Math.min(1000, silenceMs / 4),
-    );
-    const settle = (ending: string | undefined): void => {
-      clearInterval(watch);
-      signal.removeEventListener("abort", stop);
-      kill("SIGKILL"); // any remaining child processes
-      done({ ending: cut ?? ending, cpuSeconds: stopMeasuring?.() });
-    };
-    signal.addEventListener("abort", stop);
-    if (signal.aborted) stop();
-    child.once("error", ({ message }) => settle(message));
-    child.once("exit", (code, by) =>
-      settle(code === 0 ? undefined : by === null ? `it ended with code ${code}` : `it was ended by ${by}`),
-    );
+    detached: !isWindows,
   });
+  const kill = (by: NodeJS.Signals): void => {
+    try {
+      if (isWindows || child.pid === undefined) child.kill(by);
+      else process.kill(-child.pid, by);
+    } catch {
+      // It has already exited.
+    }
+  };
+  let stopReason: string | undefined;
+  const stop = (reason: string): void => {
+    if (stopReason !== undefined) return;
+    stopReason = reason;
+    kill("SIGTERM");
+    setTimeout(() => kill("SIGKILL"), 10_000).unref();
+  };
+  const interrupt = (): void => stop("it was interrupted");
+  const started = Date.now();
+  const stopIfSilent = (): void => {
+    const lastEvent = statSync(resultsFile, { throwIfNoEntry: false })?.mtimeMs ?? started;
+    if (Date.now() - lastEvent > silenceMs)
+      stop(`it was ended, because no test had started or finished for ${Math.round(silenceMs / 60_000)} minutes`);
+  };
+  const watchdog = setInterval(stopIfSilent, Math.min(1000, silenceMs / 4));
+  const settle = (problem: string | undefined): void => {
+    clearInterval(watchdog);
+    signal.removeEventListener("abort", interrupt);
+    kill("SIGKILL"); // any remaining child processes
+    resolve(stopReason ?? problem);
+  };
+  signal.addEventListener("abort", interrupt);
+  if (signal.aborted) interrupt();
+  child.once("error", ({ message }) => settle(message));
+  child.once("exit", (code, by) =>
+    settle(code === 0 ? undefined : by === null ? `it ended with code ${code}` : `it was ended by ${by}`),
+  );
+  return promise;
 }

@@ -1,7 +1,7 @@
 // Reads `LABS`. This file does not load the simulations, so that the test configuration can import it.
 import { readdirSync } from "node:fs";
 import { join } from "node:path";
-import { projectRoot } from "../../editor/paths.ts";
+import { projectRoot } from "../editor/paths.ts";
 
 /** Undefined if every simulation is tested. */
 export const selectedIds: readonly string[] | undefined = process.env["LABS"]?.match(/[^\s,]+/g) ?? undefined;

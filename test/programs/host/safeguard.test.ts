@@ -1,4 +1,4 @@
-// The one test of stored work that `npm test` runs after any edit. Keep it quick.
+// No note is lost, whichever write fails. `npm test` relies on this test, so keep it quick.
 import { afterAll, beforeAll, expect, it, onTestFinished, vi } from "vitest";
 import { openBareStore } from "./bare-store";
 

@@ -1,5 +1,5 @@
 // Fails a browser test during which a page had an uncaught error.
 import { afterEach, expect } from "vitest";
-import { takePageErrors } from "#test/editor/page-errors";
+import { takePageErrors } from "./page-errors";
 
 afterEach(() => expect(takePageErrors(), "uncaught errors in a page").toEqual([]));

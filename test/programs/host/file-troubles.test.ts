@@ -1,5 +1,5 @@
 // When a trouble with a notes file is reported, and that its repair loses nothing if the reader declines, if the files
-// change in the meantime, or if there are several troubles. file-repairs.test.ts has the plain repairs.
+// change in the meantime, or if there are several troubles. file-repairs.slow.test.ts has the plain ones.
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { FileRepairs } from "#programs/host/notes/file-repairs";
 import { FileTroubles } from "#programs/host/notes/file-troubles";

@@ -1,6 +1,6 @@
 // Choosing a personal folder, and moving the notes there without losing or replacing anything.
-import { describe, expect, it, vi } from "vitest";
-import { checkHomeFolder, chooseHomeFolder } from "#programs/host/notes/home-folder";
+import { describe, expect, it, onTestFinished, vi } from "vitest";
+import { checkHomeFolder, chooseHomeFolder, offerMoveOnHomeChange } from "#programs/host/notes/home-folder";
 import { libraryNotes } from "#programs/host/notes/library-notes";
 import { copyPicture, moveFile, moveNoteFiles, removeIfCopied } from "#programs/host/notes/move-files";
 import { countToMove } from "#programs/host/notes/move-home";
@@ -144,6 +144,79 @@ describe("the chosen folder", () => {
     await reader.add(boats, "SHARED", reader.services.notes.index.groupFilesOf(boats));
     for (const from of [home, "/club/notes"])
       expect(await countToMove(reader.services, { from: uri(from), to: uri(vault) })).toEqual({ files: 0, papers: 0 });
+  });
+});
+
+describe("a folder that is typed into the setting", () => {
+  const offer = "Your personal folder has changed, but your earlier notes have not moved.";
+  const typed = "/drive/notes";
+  const offers: Promise<void>[] = [];
+  const settle = () => Promise.all(offers.splice(0));
+
+  function watching(reader: Reader): Reader {
+    const subscription = workspace.onDidChangeConfiguration((event) => void offers.push(offerMoveOnHomeChange(reader.services, event)));
+    onTestFinished(() => void subscription.dispose());
+    return reader;
+  }
+
+  async function type(reader: Reader, path: string): Promise<void> {
+    await reader.setHome(path);
+    await settle();
+  }
+
+  it("gets the notes once the reader has accepted the offer and confirmed the move", async () => {
+    const reader = watching(await withNoteOnBoats());
+    const prompts = answerWith("Move");
+    await type(reader, typed);
+    expect(prompts.slice(0, 2)).toMatchObject([{ kind: "notification", title: offer }, { kind: "dialog" }]);
+    expect(await reader.wordsOn(await reader.boats())).toEqual({ [`${typed}/${boatsFile}`]: ["OLD"] });
+  });
+
+  it("gets nothing if the reader ignores the offer", async () => {
+    const reader = watching(await withNoteOnBoats());
+    await type(reader, typed);
+    expect([world.messages, reader.filesIn(home)]).toEqual([[offer], boatsPair]);
+  });
+
+  it("gets nothing if the group can read it", async () => {
+    const reader = watching(await withNoteOnBoats());
+    answerWith("Move");
+    await type(reader, "/club/mine");
+    expect([reader.filesIn("/club/mine"), reader.filesIn(home)]).toEqual([[], boatsPair]);
+    expect(world.messages.at(-1)).toContain("The group can read your personal notes");
+  });
+
+  it("is replaced by the path that the setting has when the reader accepts", async () => {
+    const reader = watching(await withNoteOnBoats());
+    const shown = Promise.withResolvers<void>();
+    const click = Promise.withResolvers<string>();
+    world.answer = () => (shown.resolve(), click.promise);
+    await reader.setHome("/dri");
+    await shown.promise;
+    world.answer = (_, { kind }) => (kind === "dialog" ? "Move" : undefined);
+    await reader.setHome(typed);
+    click.resolve("Move Them…");
+    await settle();
+    expect(await reader.wordsOn(await reader.boats())).toEqual({ [`${typed}/${boatsFile}`]: ["OLD"] });
+  });
+
+  it("brings no offer if there are no notes", async () => {
+    await type(watching(await openHomes()), typed);
+    expect(world.messages).toEqual([]);
+  });
+
+  it("brings no offer in a window that is in the background", async () => {
+    const reader = watching(await withNoteOnBoats());
+    vi.spyOn(window.state, "focused", "get").mockReturnValue(false);
+    await type(reader, typed);
+    expect(world.messages).toEqual([]);
+  });
+
+  it("brings no second offer if the command has set it", async () => {
+    const reader = watching(await withNoteOnBoats());
+    await choose(reader, "Leave Them");
+    await settle();
+    expect(world.messages).not.toContain(offer);
   });
 });
 

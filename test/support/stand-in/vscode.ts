@@ -148,6 +148,7 @@ export const window = withDefaults({
   createStatusBarItem: inert,
   createTextEditorDecorationType: inert,
   onDidChangeActiveTextEditor: events.activeEditor.event,
+  state: { focused: true },
   onDidChangeWindowState: events.focus.event,
   withProgress: (_options: object, task: (progress: object, token: object) => unknown) =>
     task(inert(), new CancellationTokenSource().token),

@@ -1,5 +1,5 @@
 // Creates the note store, the version store and the Notes view.
-import type * as vscode from "vscode";
+import * as vscode from "vscode";
 import type { Services } from "../commands/services";
 import { updateRestoreContextKey } from "../commands/version-commands";
 import { VersionFileSystem } from "../notes/versions/version-file-system";
@@ -8,7 +8,7 @@ import { openDrafts } from "../notes/drafts-file";
 import { NoteFinder } from "../notes/note-finder";
 import type { SessionEntry } from "../library/catalogue";
 import { joinMyPapers } from "../library/papers/my-papers";
-import { checkHomeFolder, reportHomeTroubles } from "../notes/home-folder";
+import { checkHomeFolder, offerMoveOnHomeChange, reportHomeTroubles } from "../notes/home-folder";
 import { NoteStore } from "../notes/note-store";
 import { type NotesNode, NotesTree } from "../trees/notes-tree";
 import { GatheredNotes } from "../notes/gathered-notes";
@@ -75,6 +75,7 @@ export function registerNotes(
     registerSavedNotice(notes, library.noteFolders),
     reportSeasonCopies(library, files),
     reportHomeTroubles(homeServices),
+    vscode.workspace.onDidChangeConfiguration((event) => void offerMoveOnHomeChange(homeServices, event)),
     withdrawOnSave(notes, library, files),
     backUpStoredNotes({ files, library, log, personalStore }, notes),
     notesTree,

@@ -13,9 +13,11 @@ import { countToMove, type HomeChange, type HomeServices, moveHome } from "./mov
 /** The kinds of remote host whose home directory is lost when they are rebuilt. */
 const containers = ["dev-container", "attached-container", "k8s-container", "codespaces"];
 
+/** The path that `chooseHomeFolder` wrote to the setting, for as long as the setting has it. */
+let chosenPath: string | undefined;
+
 export async function chooseHomeFolder(services: HomeServices): Promise<void> {
-  const { library } = services;
-  const { home, homes } = library.noteFolders;
+  const { home } = services.library.noteFolders;
   const folder = await browse({
     title: vscode.l10n.t("Select a folder for your personal notes"),
     openLabel: vscode.l10n.t("Use This Folder"),
@@ -28,17 +30,56 @@ export async function chooseHomeFolder(services: HomeServices): Promise<void> {
     throw new Error(vscode.l10n.t("The group can read that folder. Choose one outside it for your personal notes."));
   const isHome = isSameFolder(folder, home) || baseName(folder) === homeFolderName || (await holdsNotes(folder));
   const { fsPath } = isHome ? folder : vscode.Uri.joinPath(folder, homeFolderName);
-  const to = vscode.Uri.file(fsPath);
-  const moves: HomeChange[] = [];
-  // A browser's storage is no folder that the reader has chosen.
-  for (const from of homes.filter((each) => each.scheme === "file" && !isSameFolder(each, to))) {
-    const answer = await askToMove(services, { from, to });
-    if (answer === undefined) return;
-    if (answer === "move") moves.push({ from, to });
-  }
+  const moves = await askWhatToMove(services, vscode.Uri.file(fsPath));
+  if (!moves) return;
+  chosenPath = fsPath;
   await vscode.workspace.getConfiguration("idsrg.notes").update("home", fsPath, vscode.ConfigurationTarget.Global);
-  await services.personalFolder.startAgain();
+  await carryOut(services, moves);
+}
+
+/** Offers to move the notes when the reader edits the setting instead of running the command. Never rejects. */
+export async function offerMoveOnHomeChange(services: HomeServices, event: vscode.ConfigurationChangeEvent): Promise<void> {
+  if (!event.affectsConfiguration("idsrg.notes.home")) return;
+  if ((vscode.workspace.getConfiguration("idsrg.notes").get("home") ?? "") === chosenPath) return;
+  chosenPath = undefined;
+  // Every window gets the event, and two must not move the same files.
+  if (vscode.window.state.focused) await offerMove(services).catch(showError);
+}
+
+/** The Settings editor saves half-typed paths, so the offer names no folder and is not modal. */
+async function offerMove(services: HomeServices): Promise<void> {
+  const { library } = services;
   await library.refresh();
+  const changes = changesInto(services, library.noteFolders.home);
+  const counts = await Promise.all(changes.map((change) => countToMove(services, change)));
+  if (counts.every(({ files }) => files === 0)) return;
+  const offer = vscode.l10n.t("Your personal folder has changed, but your earlier notes have not moved.");
+  if (!(await vscode.window.showInformationMessage(offer, vscode.l10n.t("Move Them…")))) return;
+  const { home } = library.noteFolders;
+  const problem = await problemWith(home);
+  if (problem !== undefined) throw new Error(problem);
+  const moves = await askWhatToMove(services, home);
+  if (moves?.length) await carryOut(services, moves);
+}
+
+/** Omits a browser's storage, which is no folder that the reader has chosen. */
+const changesInto = ({ library }: HomeServices, to: vscode.Uri): readonly HomeChange[] =>
+  library.noteFolders.homes.filter((from) => from.scheme === "file" && !isSameFolder(from, to)).map((from) => ({ from, to }));
+
+/** Asks about each of the other personal folders. Returns undefined if the reader cancels. */
+async function askWhatToMove(services: HomeServices, to: vscode.Uri): Promise<readonly HomeChange[] | undefined> {
+  const moves: HomeChange[] = [];
+  for (const change of changesInto(services, to)) {
+    const answer = await askToMove(services, change);
+    if (answer === undefined) return undefined;
+    if (answer === "move") moves.push(change);
+  }
+  return moves;
+}
+
+async function carryOut(services: HomeServices, moves: readonly HomeChange[]): Promise<void> {
+  await services.personalFolder.startAgain();
+  await services.library.refresh();
   for (const change of moves) await moveAndReport(services, change);
 }
 

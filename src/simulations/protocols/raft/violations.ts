@@ -181,7 +181,7 @@ const lostAcknowledgedEntries =
 
 export const causes: Readonly<Record<Rules, (run: Run) => Phrase>> = {
   oneVote: (run) => {
-    const voters = [...new Set(run.missed.flatMap((event) => event.node ?? []))];
+    const voters = [...new Set(run.missed.flatMap((event) => event.node ?? []))].toSorted();
     const [leader] = leadersIn(run);
     return leader && voters.length > 0
       ? phrase`${nodeList(voters)} voted more than once in ${termPhrase(leader.currentTerm)}, so two candidates each collected a majority.`

@@ -189,7 +189,7 @@ function factsOf({ meeting, state: { library, stored } }: MeetingProps): readonl
     (paper) => (paper.title === name ? (findGuide(paper, library)?.paper ?? paper) : paper).title,
   );
   const others = titles
-    .filter((title) => title !== name)
+    .filter((title) => title.toLowerCase() !== name.toLowerCase())
     .map((title) => (title.startsWith(prefix) ? title.slice(prefix.length) : title));
   const host = /^https?:\/\/(?:www\.)?([^/]+)/.exec(papers[0]?.link ?? "")?.[1];
   return [

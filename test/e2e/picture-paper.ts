@@ -13,9 +13,10 @@ interface Guide {
   readonly readings: readonly [{ readonly plan: readonly Readonly<Record<string, string>>[] }];
 }
 
+/** The browser clips at the page's margin, which would shave the last letter of a justified line. */
 const STYLE = `
-  @page { size: letter; margin: 1in }
-  body { margin: 0; font: 10pt/12pt "Liberation Serif", Times, serif; text-rendering: geometricPrecision }
+  @page { size: letter; margin: 1in 0.75in }
+  body { margin: 0 0.25in; font: 10pt/12pt "Liberation Serif", Times, serif; text-rendering: geometricPrecision }
   header { margin-bottom: 24pt; text-align: center }
   main { columns: 2; column-gap: 0.3in; text-align: justify }
   h1 { font-size: 17pt }

@@ -5,11 +5,11 @@ import { startPreviewServer } from "#programs/site/preview-server";
 import { pick, reachFileDialog, runCommand, setTheme, uploadPdf, webviewFrame } from "#test/editor/drive";
 import { writeFiles } from "#test/editor/session";
 import { readAt, stageOf } from "#test/pages/guide/article-parts";
-import { line } from "#test/pages/paper-parts";
+import { line, pasteReply } from "#test/pages/paper-parts";
 import { Film } from "./film";
 import { act, labFrame, node, openSidebar, outcome, row, transport, yourTurn } from "./panels";
 import { chooseForRow, pasteIntoFocus } from "./planner";
-import { standInPaper, standInPaxos } from "./picture-paper";
+import { standInPaper, standInRaft } from "./picture-paper";
 import { openGuidePart, openPart, openSection } from "./path-bar";
 
 interface Setup {
@@ -35,6 +35,12 @@ const SCHEDULE = `# Autumn ${YEAR}
 We also meet on 9 November ${YEAR} to read [the Raft paper](https://raft.github.io/raft.pdf).
 `;
 
+const ANSWER = `They may split the votes {{they divide the votes among themselves}}, so that neither reaches a majority and the term ends without a leader. Both then draw new timeouts, and are unlikely to tie again.
+
+The cluster accepts no writes in the meantime, but nothing unsafe happens. The tie costs one more election {{An unlucky draw costs only another election}}.
+
+Picture: none`;
+
 const press = (within: Page | Frame | Locator, name: string): Promise<void> =>
   within.getByRole("button", { name }).first().click();
 
@@ -55,32 +61,27 @@ async function chooseFile({ page, folder }: Setup, name: string): Promise<void> 
 }
 
 async function* reading({ page, browser }: Setup): Stops {
-  const paper = await standInPaxos(browser);
+  const paper = await standInRaft(browser);
   await setTheme(page, "Light Modern");
-  await clickRow(page, /^Session 2:/);
-  const reader = await webviewFrame(page, ".guide-stage");
-  await row(page, /^Session 2:/)
-    .locator(".monaco-tl-twistie")
-    .click();
+  await runCommand(page, "IDSRG Reader: Open Session…");
+  await pick(page, "Raft");
+  const reader = await webviewFrame(page, ".path-track");
   await openPart(reader, "Paper");
-  await uploadPdf(page, () => press(reader, "Choose a PDF…"), "paxos.pdf", paper);
+  await uploadPdf(page, () => press(reader, "Choose a PDF…"), "raft.pdf", paper);
   await reader.locator(".read-paper[aria-busy=false]").waitFor();
-  await openSection(reader, "2.1");
-  await line(reader, "A ballot puts one value").selectText();
-  await press(reader.getByRole("toolbar", { name: "Selection" }), "Note");
-  await reader
-    .getByRole("textbox", { name: "Note on this passage" })
-    .fill("Would any overlapping sets do as quorums? Ask on Wednesday.");
-  await page.keyboard.press("ControlOrMeta+Enter");
-  await reader.getByRole("button", { name: "Undo" }).waitFor();
-  await page.mouse.move(560, 2);
-  await reader.getByRole("button", { name: "Undo" }).waitFor({ state: "hidden" });
-  await reader.getByRole("button", { name: /^Remark \d+: .*MaxVote/ }).click();
-  await reader.locator(".remark-value").first().waitFor();
+  await openSection(reader, "5.2");
+  await reader.getByRole("switch", { name: "Rule: One vote per term" }).click();
+  await reader.locator(".beside-picture").getByText("One election, two leaders").first().waitFor();
   yield ["reader", page];
-  await row(page, /^Session 2:/)
-    .locator(".monaco-tl-twistie")
-    .click();
+  await reader.getByRole("switch", { name: "Rule: One vote per term" }).click();
+  await hideSidebar(page);
+  await line(reader, "To make that rare").selectText();
+  await press(reader.getByRole("toolbar", { name: "Selection" }), "Ask");
+  await reader.locator(".note-editor > textarea").fill("What if two servers draw the same timeout?");
+  await page.keyboard.press("Enter");
+  await pasteReply(reader, ANSWER);
+  await reader.getByRole("link", { name: "They may split the votes" }).waitFor();
+  yield ["asking", page];
 }
 
 async function* article({ page }: Setup): Stops {
@@ -188,6 +189,8 @@ async function* group({ page, folder }: Setup): Stops {
   const reader = await webviewFrame(page, ".session-notes");
   await hideSidebar(page);
   await runCommand(page, "Lead the Meeting");
+  await press(reader, "Begin");
+  await press(reader, "Overview");
   await reader
     .getByRole("button", { name: /^From the guide/ })
     .nth(1)

@@ -1,7 +1,7 @@
 // Fixtures and locators for the paper page's tests.
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Locator, Page } from "playwright-core";
+import type { Frame, Locator, Page } from "playwright-core";
 import { projectRoot } from "#test/editor/paths";
 import { island } from "#test/support/papers/island";
 import { makePdf } from "#test/support/papers/make-pdf";
@@ -130,7 +130,7 @@ export function selectionStyle() {
   return { isTextHidden: color === "rgba(0, 0, 0, 0)", isTinted: /0\.\d+\)$/.test(backgroundColor) };
 }
 
-export const pasteReply = (page: Page, text: string) =>
+export const pasteReply = (page: Page | Frame, text: string) =>
   page.getByLabel("Paste the reply").evaluate((field, pasted) => {
     const clipboardData = new DataTransfer();
     clipboardData.setData("text/plain", pasted);

@@ -154,7 +154,9 @@ describe("a folder that is typed into the setting", () => {
   const settle = () => Promise.all(offers.splice(0));
 
   function watching(reader: Reader): Reader {
-    const subscription = workspace.onDidChangeConfiguration((event) => void offers.push(offerMoveOnHomeChange(reader.services, event)));
+    const subscription = workspace.onDidChangeConfiguration(
+      (event) => void offers.push(offerMoveOnHomeChange(reader.services, event)),
+    );
     onTestFinished(() => void subscription.dispose());
     return reader;
   }

@@ -38,7 +38,10 @@ export async function chooseHomeFolder(services: HomeServices): Promise<void> {
 }
 
 /** Offers to move the notes when the reader edits the setting instead of running the command. Never rejects. */
-export async function offerMoveOnHomeChange(services: HomeServices, event: vscode.ConfigurationChangeEvent): Promise<void> {
+export async function offerMoveOnHomeChange(
+  services: HomeServices,
+  event: vscode.ConfigurationChangeEvent,
+): Promise<void> {
   if (!event.affectsConfiguration("idsrg.notes.home")) return;
   if ((vscode.workspace.getConfiguration("idsrg.notes").get("home") ?? "") === chosenPath) return;
   chosenPath = undefined;
@@ -64,7 +67,9 @@ async function offerMove(services: HomeServices): Promise<void> {
 
 /** Omits a browser's storage, which is no folder that the reader has chosen. */
 const changesInto = ({ library }: HomeServices, to: vscode.Uri): readonly HomeChange[] =>
-  library.noteFolders.homes.filter((from) => from.scheme === "file" && !isSameFolder(from, to)).map((from) => ({ from, to }));
+  library.noteFolders.homes
+    .filter((from) => from.scheme === "file" && !isSameFolder(from, to))
+    .map((from) => ({ from, to }));
 
 /** Asks about each of the other personal folders. Returns undefined if the reader cancels. */
 async function askWhatToMove(services: HomeServices, to: vscode.Uri): Promise<readonly HomeChange[] | undefined> {

@@ -57,7 +57,7 @@ export function openUser(html = "", globals: Readonly<Record<string, unknown>> =
     navigator: { platform: "Linux" },
     getSelection: () => document.getSelection(),
     getComputedStyle: () => ({}),
-    requestAnimationFrame: (work: () => void) => setTimeout(work),
+    requestAnimationFrame: (work: (now: number) => void) => setTimeout(() => work(performance.now())),
     cancelAnimationFrame: (timer: number) => clearTimeout(timer),
     ...globals,
   });

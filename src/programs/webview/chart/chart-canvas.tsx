@@ -7,7 +7,7 @@ import { fitChart, type fitChartLegibly, fitFluidChart } from "#simulator/views/
 import { MarksView } from "#simulator/views/draw/marks-view.tsx";
 import { placeMarks } from "#simulator/views/chart/placed-marks";
 import { Alert } from "../ui/alert";
-import { prefersReducedMotion } from "../platform/reduced-motion";
+import { useProgress } from "../platform/ticker";
 import { useSize } from "../ui/use-size";
 import { ChartSlider, ChartTargets } from "./chart-overlays";
 import type { ComputedDrawing } from "./use-drawings";
@@ -29,38 +29,17 @@ interface CanvasProps {
   readonly reportCursor?: (isRewound: boolean) => void;
 }
 
-/** Returns the progress of an animation, and a function that ends it. It also ends if its canvas is hidden. */
-function useMotion(
-  motion: ComputedDrawing["motion"],
-  canvas: { readonly current: Element | null },
-  isPaused: boolean,
-): readonly [progress: number, finish: () => void] {
-  const { key = "", durationMs = 0 } = motion ?? {};
-  const [played, setPlayed] = useState({ key: "", progress: 1 });
-  const progress = durationMs === 0 || prefersReducedMotion() ? 1 : played.key === key ? played.progress : 0;
-  const isOver = progress >= 1;
-  useEffect(() => {
-    if (isOver || isPaused) return undefined;
-    let start: number | undefined;
-    let frame = requestAnimationFrame(function advance(now) {
-      const isHidden = canvas.current?.checkVisibility({ visibilityProperty: true }) === false;
-      const share = isHidden ? 1 : Math.min(progress + (now - (start ??= now)) / durationMs, 1);
-      setPlayed((before) => (before.key === key && before.progress >= 1 ? before : { key, progress: share }));
-      frame = requestAnimationFrame(advance);
-    });
-    return () => cancelAnimationFrame(frame);
-  }, [key, isOver, isPaused]);
-  return [progress, () => isOver || setPlayed({ key, progress: 1 })];
-}
-
 export function ChartCanvas(props: CanvasProps): JSX.Element {
   const { computed, isPicture, settings, change, play, skipsMotion, reportMotion, fit = fitChart } = props;
   const { drawing, run, motion } = computed;
   const { isStale } = run;
   const [ref, space] = useSize<HTMLDivElement>({ width: 328, height: 480 });
-  const [progress, finish] = useMotion(motion, ref, props.isPaused === true);
+  const [progress, finish] = useProgress(motion?.key, motion?.durationMs ?? 0, props.isPaused ? 0 : 1);
   const isMoving = progress < 1;
-  useLayoutEffect(() => void (skipsMotion && finish()), [skipsMotion, isMoving, motion?.key]);
+  useLayoutEffect(() => {
+    const isHidden = isMoving && progress > 0 && ref.current?.checkVisibility({ visibilityProperty: true }) === false;
+    if (skipsMotion || isHidden) finish();
+  }, [skipsMotion, progress, motion?.key]);
   useLayoutEffect(() => reportMotion?.(isMoving), [isMoving]);
   const [pointed, setPointed] = useState<string>();
   const [selected, setSelected] = useState<string>();

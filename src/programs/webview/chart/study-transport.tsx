@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { useEffect } from "preact/hooks";
 import { prefersReducedMotion } from "../platform/reduced-motion";
+import { after } from "../platform/ticker";
 import { UndoButtons } from "../player/frame/parts";
 import type { PlayerCommand } from "../player/state/keys";
 import { IconButton } from "../ui/button";
@@ -49,11 +50,7 @@ export function StudyTransport(props: TransportProps): JSX.Element {
     const next = drawing?.next?.move;
     const isInstant =
       (next === undefined && future.length === 0) || (present.finding.autoplays && prefersReducedMotion());
-    const timer = setTimeout(
-      () => dispatch({ kind: "due", next }),
-      isInstant ? 0 : REST_MS[drawing?.card ? "lesson" : "picture"],
-    );
-    return () => clearTimeout(timer);
+    return after(isInstant ? 0 : REST_MS[drawing?.card ? "lesson" : "picture"], () => dispatch({ kind: "due", next }));
   }, [isDue, present]);
   const { toggle, back, step } = transportEvents(props);
   const sending = (event: StudyEvent | undefined) => ({ off: !event, press: () => event && dispatch(event) });

@@ -1,5 +1,6 @@
 // Makes the moves of a picture that the reader would otherwise play, for a text that describes its result.
 import { useEffect, useLayoutEffect, useRef, useState } from "preact/hooks";
+import { after } from "../platform/ticker";
 import { hasPlayback, type StudyState, withMove, withMoves } from "./study-state";
 import type { ComputedDrawing } from "./use-drawings";
 
@@ -42,12 +43,10 @@ export function useAutoplay(
     if (!isDue) return undefined;
     const { next } = drawing;
     if (!next) return setPlayed(undefined);
-    const advance = (): void => {
+    return after(autoplay?.pace === "result" ? 0 : (motion?.durationMs ?? 0) + pauseMs, () => {
       setPlayed(played + next.move);
       setState((now) => withMove(now, next.move));
-    };
-    const timer = setTimeout(advance, autoplay?.pace === "result" ? 0 : (motion?.durationMs ?? 0) + pauseMs);
-    return () => clearTimeout(timer);
+    });
   }, [isDue, played, autoplay?.pace]);
   return [isOn, () => setPlayed(undefined)];
 }

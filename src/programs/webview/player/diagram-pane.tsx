@@ -1,7 +1,7 @@
 // The diagram: an animated drawing of the system's current state, overlaid with stationary elements for pointer and
 // keyboard input.
 import type { JSX } from "preact";
-import { useContext, useEffect, useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { useContext, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { Move } from "#simulator/lab-kit/contract/contract";
 import type { RenderContext } from "#simulator/views/phrase-view.tsx";
 import { beatMotion } from "#simulator/lab-kit/story/keyframes";
@@ -13,6 +13,7 @@ import type { Frame } from "#simulator/views/diagram/frame";
 import type { Keyframe } from "#simulator/views/diagram/keyframe";
 import type { InteractionHandlers, SelectionTarget } from "#simulator/views/selection";
 import { prefersReducedMotion } from "../platform/reduced-motion";
+import { useProgress } from "../platform/ticker";
 import { useSize } from "../ui/use-size";
 import { AnimatedShapes } from "./animated-shapes";
 import { submitAnswer } from "./asking/asking";
@@ -129,17 +130,17 @@ function Drawing(
     const start = before.cursor === beat.from ? before.diagram : keyframeAt({ ...state, cursor: beat.from }, options);
     return beatMotion(storyOf(state), beat, [start, diagram], framingOf(state, options));
   }, [beat ?? diagram, size]);
-  const time = useAnimationTime(animation, speed);
-  const isOver = !animation || time >= animation.duration;
+  const [progress] = useProgress(animation, animation?.duration ?? 0, speed);
+  const isOver = !animation || progress === 1;
   useStillBeat(props, !animation);
   useLayoutEffect(() => {
     if (animation && isOver && beat) setState((prev) => (prev.animation === beat ? finishAnimation(prev) : prev));
   }, [isOver, beat]);
   useLayoutEffect(() =>
-    playhead.dispatch(beat && !isOver ? lerp(beat.from, beat.to, time / animation.duration) : undefined),
+    playhead.dispatch(beat && !isOver ? lerp(beat.from, beat.to, progress) : undefined),
   );
   useLayoutEffect(() => () => playhead.dispatch(undefined), []);
-  const shapes = isOver ? diagramShapes(diagram) : animation.frame(time);
+  const shapes = isOver ? diagramShapes(diagram) : animation.frame(progress * animation.duration);
   lastRendered.current = { diagram, shapes, cursor: state.cursor, isAtRest: isOver };
   return (
     <svg
@@ -153,24 +154,4 @@ function Drawing(
       <AnimatedShapes shapes={shapes} tints={tints} />
     </svg>
   );
-}
-
-/** Returns the position in the animation, in milliseconds at normal speed. */
-function useAnimationTime(animation: DiagramAnimation | undefined, speed: number): number {
-  const [elapsed, setElapsed] = useState({ animation, time: 0 });
-  const rate = useRef(speed);
-  rate.current = speed;
-  useEffect(() => {
-    if (!animation) return undefined;
-    let time = 0;
-    let before = performance.now();
-    let frame = requestAnimationFrame(function tick(now) {
-      time += Math.max(now - before, 0) * rate.current;
-      before = now;
-      setElapsed({ animation, time });
-      if (time < animation.duration) frame = requestAnimationFrame(tick);
-    });
-    return () => cancelAnimationFrame(frame);
-  }, [animation]);
-  return elapsed.animation === animation ? elapsed.time : 0;
 }

@@ -9,6 +9,7 @@ import { beatsOf, type Clip, stopAt, stopsOf } from "#simulator/lab-kit/story/cl
 import { lerp } from "#simulator/views/draw/geometry";
 import { createStore, useStore } from "../../platform/store";
 import { prefersReducedMotion } from "../../platform/reduced-motion";
+import { startTicker } from "../../platform/ticker";
 
 export interface PlaybackStatus {
   /** The state that the picture shows, or is moving to. */
@@ -56,7 +57,7 @@ export class ClipPlayback {
   /** Multiplies the pace of playing, with immediate effect. */
   speed = 1;
   readonly #isUnhurried: boolean;
-  #frame = 0;
+  #stopTicker: (() => void) | undefined;
 
   /** An unhurried clip is hardly faster for being long, and does not end until its last caption has been read. */
   constructor(clip: Clip, state: number, { isUnhurried = false } = {}) {
@@ -115,7 +116,7 @@ export class ClipPlayback {
   }
 
   cancel(): void {
-    cancelAnimationFrame(this.#frame);
+    this.#stopTicker?.();
   }
 
   #statusAt(stop: number): PlaybackStatus {
@@ -130,15 +131,12 @@ export class ClipPlayback {
   #animate(ms: number, place: (share: number) => void, done: () => void): void {
     this.cancel();
     let elapsed = 0;
-    let before = performance.now();
-    const tick = (now: number): void => {
-      elapsed += Math.max(now - before, 0) * (this.status.state.isPlaying ? this.speed : 1);
-      before = Math.max(now, before);
-      if (elapsed >= ms) return done();
-      place(elapsed / ms);
-      this.#frame = requestAnimationFrame(tick);
-    };
-    this.#frame = requestAnimationFrame(tick);
+    this.#stopTicker = startTicker((frameMs) => {
+      elapsed += frameMs * (this.status.state.isPlaying ? this.speed : 1);
+      if (elapsed < ms) place(elapsed / ms);
+      else done();
+      return elapsed < ms;
+    });
   }
 }
 

@@ -1,6 +1,7 @@
 // The timers that advance a story from beat to beat.
 import { useEffect, useLayoutEffect } from "preact/hooks";
 import { captionOf, readingMsOf } from "#simulator/lab-kit/story/caption";
+import { after } from "../../platform/ticker";
 import { animationOf, finishAnimation } from "../state/animation";
 import { isPlaying } from "../state/playback";
 import type { StateProps } from "../state/player-state";
@@ -16,11 +17,8 @@ export function useNextBeat({ state, setState, speed }: Pacing): void {
   const isReady = isPlaying(state) && !animationOf(state);
   useEffect(() => {
     if (!isReady) return undefined;
-    const timer = setTimeout(
-      () => setState((prev) => (isPlaying(prev) ? playBeat(prev) : prev)),
-      state.cursor === 0 ? openingMs(state) / speed : 0,
-    );
-    return () => clearTimeout(timer);
+    const delayMs = state.cursor === 0 ? openingMs(state) / speed : 0;
+    return after(delayMs, () => setState((prev) => (isPlaying(prev) ? playBeat(prev) : prev)));
   }, [isReady, state.cursor]);
 }
 
@@ -33,7 +31,6 @@ export function useStillBeat({ state, setState, speed }: Pacing, isStill = true)
     const finish = (): void => setState((prev) => (prev.animation === animation ? finishAnimation(prev) : prev));
     if (!beat?.isPaced) return finish();
     const { presenter } = state.lab;
-    const timer = setTimeout(finish, readingMsOf(captionOf(storyOf(state), beat, presenter), presenter) / speed);
-    return () => clearTimeout(timer);
+    return after(readingMsOf(captionOf(storyOf(state), beat, presenter), presenter) / speed, finish);
   }, [animation, beat, isStill]);
 }

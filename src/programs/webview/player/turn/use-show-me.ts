@@ -3,6 +3,7 @@ import { useEffect, useMemo, useState } from "preact/hooks";
 import { shownMove } from "#simulator/lab-kit/play/show-me";
 import { isAtRest, type Turn } from "#simulator/lab-kit/play/turn";
 import type { Move } from "#simulator/lab-kit/contract/contract";
+import { after } from "../../platform/ticker";
 import type { Dispatch } from "./state";
 
 const GLANCE_MS = 300;
@@ -24,10 +25,9 @@ export function useShowMe(turn: Turn, dispatch: Dispatch, speed: number): Demons
     if (!move) return isAtRest(turn) ? dispatch({ kind: "give up" }) : undefined;
     const news = turn.journal.at(-1);
     const isFresh = news?.kind === "situation" && news.cursor === turn.cursor && news.cursor > turn.from;
-    const timer = isPointing
-      ? setTimeout(() => dispatch({ kind: "shown move", move }), POINTING_MS / speed)
-      : setTimeout(() => setPointedAt(turn), (isFresh ? READING_MS : GLANCE_MS) / speed);
-    return () => clearTimeout(timer);
+    return isPointing
+      ? after(POINTING_MS / speed, () => dispatch({ kind: "shown move", move }))
+      : after((isFresh ? READING_MS : GLANCE_MS) / speed, () => setPointedAt(turn));
   }, [turn, isPointing, speed]);
   return { move, isPointing };
 }

@@ -3,7 +3,15 @@ import { expect, test } from "vitest";
 import { pathNotStarted } from "#reading/path/progress";
 import { parseSavedState } from "#programs/webview/pages/session/saved-state";
 import { fromSavedPane, toSavedPane } from "#programs/webview/pane/saved-pane";
-import { type PaneEvent, type PaneState, type PaneRun, update } from "#programs/webview/pane/state";
+import {
+  type PaneEvent,
+  type PaneState,
+  type PaneQuestion,
+  type PaneRun,
+  picture,
+  shownRun,
+  update,
+} from "#programs/webview/pane/state";
 import { storedRuns, withStoredRun } from "#programs/webview/pane/stored-runs";
 import type { SavedLab } from "#programs/wire/run";
 
@@ -39,9 +47,16 @@ const untouched: PaneRun = { id: 4, target: { ...target, turn }, from: here };
 const challenge: PaneRun = { ...untouched, id: 5, isChallenge: true };
 const keptAt = (time: number): PaneRun => ({ ...mine, saved: { ...saved, keptAt: time } });
 
-const following = (closed?: PaneRun): PaneState => ({ closed });
-const showing = (run: PaneRun, isWide = false): PaneState => ({ run, isWide });
-const displacing = (run: PaneRun, closed = mine, isWide = false): PaneState => ({ run, closed, isWide });
+const following = (closed?: PaneRun): PaneState => ({ content: picture, closed });
+const showing = (run: PaneRun, isWide = false): PaneState => ({
+  content: { kind: "run", run, isWide, covers: picture },
+});
+const displacing = (run: PaneRun, closed = mine, isWide = false): PaneState => ({ ...showing(run, isWide), closed });
+const question = { sends: true } as PaneQuestion;
+const answer = { kind: "answer", question } as const;
+const answering = (closed?: PaneRun): PaneState => ({ content: answer, closed });
+const overAnswer = (run: PaneRun): PaneState => ({ content: { kind: "run", run, isWide: false, covers: answer } });
+const contentsOf = ({ content, closed }: PaneState): PaneState => ({ content, closed });
 const named = (run: PaneRun): PaneEvent => ({ kind: "named", run });
 const taken = (run: PaneRun): PaneEvent => ({ kind: "taken", run });
 
@@ -135,7 +150,44 @@ test.each<[string, PaneState, PaneEvent, PaneState]>([
     { kind: "played", id: 1, change: { saved } },
     showing(raft),
   ],
-])("%s", (_, before, event, after) => expect(update(before, event)).toEqual(after));
+  ["a question puts the run away", showing(mine, true), { kind: "asked", question }, answering(mine)],
+  ["a run covers the answer", answering(), named(raft), overAnswer(raft)],
+  ["so does the run that replaces it", overAnswer(mine), named(raft), { ...overAnswer(raft), closed: mine }],
+  ["Close uncovers the answer", overAnswer(mine), { kind: "closed" }, answering(mine)],
+  ["so does another part", overAnswer(mine), { kind: "setAside" }, answering(mine)],
+  ["so does Back", overAnswer(mine), { kind: "returned" }, answering(mine)],
+  ["asking for the picture closes both", overAnswer(mine), { kind: "cleared" }, following(mine)],
+  ["an answer can be dismissed under a run", overAnswer(mine), { kind: "answerDismissed" }, showing(mine)],
+  ["dismissing it keeps the closed run", answering(mine), { kind: "answerDismissed" }, following(mine)],
+  [
+    "a run that loads after Close stays closed",
+    answering(raft),
+    { kind: "played", id: raft.id, change: { title: "Raft" } },
+    answering({ ...raft, title: "Raft" }),
+  ],
+])("%s", (_, before, event, after) => expect(contentsOf(update(before, event))).toEqual(after));
+
+test.each<[PaneEvent, boolean]>([
+  [named(raft), true],
+  [{ kind: "asked", question }, true],
+  [{ kind: "closed" }, true],
+  [{ kind: "cleared" }, true],
+  [{ kind: "resumed" }, true],
+  [{ kind: "setAside" }, false],
+  [{ kind: "returned" }, false],
+  [{ kind: "returned", run: raft }, false],
+  [{ kind: "restored", run: raft }, false],
+  [{ kind: "answerDismissed" }, false],
+  [{ kind: "played", id: 1, change: { saved } }, false],
+])(
+  "event %# keeps the passage, and raises the sheet and moves the focus only if it is a request",
+  (event, isRequest) => {
+    for (const state of [showing(mine), following(mine)]) {
+      const { passage, isLowered, focusRequest } = update({ ...state, passage: here, isLowered: true }, event);
+      expect([passage, isLowered, focusRequest === event]).toEqual([here, !isRequest, isRequest]);
+    }
+  },
+);
 
 test("a closing run saves itself", () => {
   expect(update(following(again), { kind: "played", id: 2, change: { saved } }).closed?.saved).toBe(saved);
@@ -154,12 +206,12 @@ test.each<[string, Partial<SavedLab>, number]>([
     { kind: "played", id: 1, change: { saved: { ...saved, ...change } } },
     { kind: "closed" },
   ];
-  const reloaded = restore({ pane: toSavedPane(events.reduce(update, {})) });
-  expect(update(reloaded, { kind: "entered", run: { id: 2, target: lesson } }).run?.id).toBe(id);
+  const reloaded = restore({ pane: toSavedPane(events.reduce(update, following())) });
+  expect(shownRun(update(reloaded, { kind: "entered", run: { id: 2, target: lesson } }))?.id).toBe(id);
 });
 
 test("an entry does not resume a run that began at a picture", () => {
-  expect(update(following(mine), { kind: "entered", run: { id: 2, target: { lab: "paxos" } } }).run?.id).toBe(2);
+  expect(shownRun(update(following(mine), { kind: "entered", run: { id: 2, target: { lab: "paxos" } } }))?.id).toBe(2);
 });
 
 test("an entry does not adopt a restored run, whose first act is unknown", () => {
@@ -170,7 +222,7 @@ test("an entry does not adopt a restored run, whose first act is unknown", () =>
     { kind: "played", id: 1, change: { saved: inGoal } },
     { kind: "entered", run: { id: 2, target: lesson } },
   ];
-  expect(events.reduce(update, {}).run?.id).toBe(2);
+  expect(shownRun(events.reduce(update, following()))?.id).toBe(2);
 });
 
 const tab = { version: 1, session: "file:///2.md" };
@@ -183,7 +235,7 @@ test("a reload restores a run, whether it is shown or closed", () => {
 
 test("a run that version 0.11 kept can be resumed", () => {
   const kept = restore({ pane: { run: mine, isShown: false, isWide: false } });
-  expect(update(kept, { kind: "resumed" })).toEqual(showing(mine));
+  expect(contentsOf(update(kept, { kind: "resumed" }))).toEqual(showing(mine));
 });
 
 test("an earlier release's simulation is shown, and the run in a paper's margin is kept", () => {

@@ -63,21 +63,21 @@ function markInstruction(entry: Element, isMade: boolean, isNarrated: boolean): 
 
 /** Gives the run a place for its card, at the end of its entry. It keeps that place through all of its acts. */
 function placeColumn(page: Element, pane: Pane): void {
-  const { run } = pane.store.state;
+  const { column } = pane.state;
   const entry = [...page.querySelectorAll(`${ENTRY}[open]`)].find(
-    (each) => beganAt(run, targetOf(each)) && !each.closest("details:not([open]), [hidden]"),
+    (each) => beganAt(pane.run, targetOf(each)) && !each.closest("details:not([open]), [hidden]"),
   );
-  if (entry && pane.column.state?.parentElement === entry) return;
-  const left = pane.column.state?.parentElement;
+  const left = column?.parentElement;
+  if (entry ? entry === left : !column) return;
   // The text below would otherwise take the place of a long article, as if the reader had scrolled on.
   if (left && isReadingRun() && left.getBoundingClientRect().top < 0) left.scrollIntoView({ behavior: "instant" });
-  pane.column.state?.remove();
-  pane.column.dispatch(entry?.appendChild(htmlElement("div", { className: COLUMN })));
+  column?.remove();
+  pane.report({ column: entry?.appendChild(htmlElement("div", { className: COLUMN })) });
 }
 
 /** Call this whenever the pane's run or the text has changed. */
 export function markRunningEntry(page: Element, pane: Pane): void {
-  const { run } = pane.store.state;
+  const { run } = pane;
   const moved = movedMark();
   for (const entry of page.querySelectorAll(ENTRY)) {
     const target = targetOf(entry);
@@ -106,9 +106,9 @@ function makeFirstMove(entry: Element, target: LabTarget, pane: Pane): void {
   const link = [...entry.querySelectorAll<HTMLElement>(CONTROL)].at(-1);
   if (!link) return;
   // A closed run may be past its first move, so the instruction starts another.
-  if (!entry.matches(".is-running") && beganAt(pane.store.state.closed, target)) pane.openLink(target);
+  if (!entry.matches(".is-running") && beganAt(pane.state.closed, target)) pane.openLink(target);
   else pane.enter(target);
-  const id = pane.store.state.run?.id;
+  const id = pane.run?.id;
   const name = link.dataset["control"] ?? link.textContent;
   const find = (): HTMLElement | undefined => {
     const places = [...document.querySelectorAll(`.${COLUMN}, ${RUN}`)];
@@ -118,7 +118,7 @@ function makeFirstMove(entry: Element, target: LabTarget, pane: Pane): void {
   };
   // The control's own name may contain a direction.
   const words = (link.closest("strong") ?? link).textContent.replace(link.textContent, "");
-  operate(find, words, () => pane.store.state.run?.id === id && movedMark() === undefined);
+  operate(find, words, () => pane.run?.id === id && movedMark() === undefined);
 }
 
 export function listenToEntries(page: Element, pane: Pane, guide: () => GuideCasts): void {

@@ -1,9 +1,10 @@
 // What a screen puts in the pane for the passage that is being read: a heading, a few words and a picture.
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { useStore } from "../platform/store";
+import { useSelected } from "../platform/store";
 import { HandoverContext } from "../stage/handover";
 import type { Pane } from "./pane";
+import { PaneHeader } from "./pane-header";
 import type { PanePassage } from "./state";
 
 interface BesideProps {
@@ -21,8 +22,7 @@ interface BesideProps {
 
 /** It is positioned against the window, so no ancestor within the screen may be a CSS container. */
 export function Beside({ pane, passage, heading, action, words, children, foot }: BesideProps): JSX.Element {
-  useStore(pane.store);
-  useStore(pane.question);
+  const isCovered = useSelected(pane.store, () => pane.isCovered);
   const root = useRef<HTMLElement>(null);
   const current = useRef(passage.id);
   // Reach the new passage before leaving the old one, so that the pane does not close in between.
@@ -37,15 +37,10 @@ export function Beside({ pane, passage, heading, action, words, children, foot }
   // Covered words stay in the document, for printing. The picture goes, so that nothing plays unseen.
   return (
     <section class="beside" aria-label="Beside the text" tabIndex={0} ref={root}>
-      {heading && (
-        <header class="beside-heading">
-          <h2>{heading}</h2>
-          {action}
-        </header>
-      )}
+      {heading && <PaneHeader heading={heading}>{action}</PaneHeader>}
       {words && <div class="beside-words">{words}</div>}
       <div class="beside-picture">
-        <HandoverContext.Provider value={pane}>{!pane.isCovered && children}</HandoverContext.Provider>
+        <HandoverContext.Provider value={pane}>{!isCovered && children}</HandoverContext.Provider>
       </div>
       {foot}
     </section>

@@ -1,19 +1,19 @@
-// The pane of a session's page: its state, and what the text, its picture and the reader's run tell each other.
-import type { JSX } from "preact";
+// The pane of a session's page: its store, and the actions by which the text, its picture and the player change it.
 import { deepEqual } from "#simulator/kernel/canonical";
 import type { Casts } from "#reading/model/scene";
 import { type LabTarget, namesOnlyLab, type SavedLab } from "#programs/wire/run";
 import { createStore, type Store } from "../platform/store";
-import type { RulesInPlay } from "../player/rules-in-play";
 import type { Handover, HandoverPort } from "../stage/handover";
-import { type PaneEvent, type PaneState, type PanePassage, type PaneQuestion, type PaneRun, update } from "./state";
-
-/** The protocol that the reader is running. */
-interface RunningProtocol {
-  readonly rules: RulesInPlay;
-  /** Switches a rule off or on. Returns false if the protocol has no such rule. */
-  readonly switchRule: (id: string) => boolean;
-}
+import {
+  type PaneEvent,
+  type PanePassage,
+  type PaneQuestion,
+  type PaneReports,
+  type PaneRun,
+  type PaneState,
+  shownRun,
+  update,
+} from "./state";
 
 interface PaneSession {
   /** Returns the latest of the stored runs of a simulation. */
@@ -22,124 +22,94 @@ interface PaneSession {
   readonly casts: () => Casts;
 }
 
-const slot = <T>(): Store<T | undefined, T | undefined> =>
-  createStore<T | undefined, T | undefined>(undefined, (_, next) => next);
-
 export class Pane implements HandoverPort {
   readonly store: Store<PaneState, PaneEvent>;
-  /** The passage that is being read. Undefined if the text has nothing for the pane. */
-  readonly passage = slot<PanePassage>();
-  /** A run covers its answer in turn. */
-  readonly question = slot<PaneQuestion>();
-  /** The box in which the reader asks about the paper on screen. */
-  readonly box = slot<JSX.Element>();
-  readonly handover = slot<Handover>();
-  /** The place for the run's card, in the unfolded entry at which the run began. */
-  readonly column = slot<HTMLElement>();
-  readonly protocol = slot<RunningProtocol>();
-  /** Counts the reader's requests to see something in the pane. */
-  readonly requests = createStore<number, void>(0, (count) => count + 1);
   readonly #session: PaneSession;
   #lastId = 0;
-  #requestWithoutFocus = 0;
 
   constructor(state: PaneState, session: PaneSession) {
     this.store = createStore(state, update);
     this.#session = session;
   }
 
+  get state(): PaneState {
+    return this.store.state;
+  }
+
+  get run(): PaneRun | undefined {
+    return shownRun(this.state);
+  }
+
   get showsRun(): boolean {
-    return this.store.state.run !== undefined;
+    return this.state.content.kind === "run";
   }
 
   /** Whether a run or an answer hides the text's picture. */
   get isCovered(): boolean {
-    return this.showsRun || this.question.state !== undefined;
+    return this.state.content.kind !== "picture";
   }
 
-  /** Whether the run that was requested last should take the focus. */
-  get takesFocus(): boolean {
-    return this.requests.state !== this.#requestWithoutFocus;
-  }
-
-  /** Keeps the run that has just been requested from taking the focus. */
-  leaveFocus(): void {
-    this.#requestWithoutFocus = this.requests.state;
-  }
+  /** Closes the reader's run and their answer, and shows the text's picture. */
+  readonly close = (): void => this.store.dispatch({ kind: "cleared" });
+  /** Shows what the run has covered. */
+  readonly closeRun = (): void => this.store.dispatch({ kind: "closed" });
+  /** Hides the run without raising the sheet or moving the focus. */
+  readonly setRunAside = (): void => this.store.dispatch({ kind: "setAside" });
+  readonly resume = (): void => this.store.dispatch({ kind: "resumed" });
+  /** Keeps the request that has just been made from moving the focus. */
+  readonly leaveFocus = (): void => this.store.dispatch({ kind: "focusLeft" });
+  readonly setLowered = (isLowered: boolean): void => this.store.dispatch({ kind: "sheetMoved", isLowered });
+  readonly report = (reports: PaneReports): void => this.store.dispatch({ kind: "reported", reports });
 
   reach(passage: PanePassage): void {
-    if (!deepEqual(passage, this.passage.state)) this.passage.dispatch(passage);
+    if (!deepEqual(passage, this.state.passage)) this.report({ passage });
   }
 
   /** Reports that a passage has left the screen. */
   leave(id: string): void {
-    if (this.passage.state?.id === id) this.passage.dispatch(undefined);
+    if (this.state.passage?.id === id) this.report({ passage: undefined });
   }
-
-  /** Closes the reader's run and their answer, and shows the text's picture. */
-  readonly close = (): void => {
-    this.question.dispatch(undefined);
-    this.closeRun();
-  };
-
-  /** Shows what the run has covered. */
-  readonly closeRun = (): void => this.#request({ kind: "closed" });
-
-  /** Hides the run without raising the sheet or moving the focus. “Resume” brings it back. */
-  readonly setRunAside = (): void => this.store.dispatch({ kind: "setAside" });
-
-  setLowered(isLowered: boolean): void {
-    this.store.dispatch({ kind: "sheetMoved", isLowered });
-  }
-
-  readonly showQuestion = (question: PaneQuestion): void => {
-    this.question.dispatch(question);
-    this.closeRun();
-  };
-
-  /** Shows the run that is closed. */
-  readonly resume = (): void => this.#request({ kind: "resumed" });
 
   readonly offer = (handover: Handover): (() => void) => {
-    this.handover.dispatch(handover);
-    return () => void (this.handover.state === handover && this.handover.dispatch(undefined));
+    this.report({ handover });
+    return () => void (this.state.handover === handover && this.report({ handover: undefined }));
   };
 
   readonly takeControls = (): void => {
-    const { target, hasFailed } = this.handover.state ?? {};
-    if (target) this.#request({ kind: "taken", run: { ...this.#pictured(target()), isChallenge: hasFailed } });
+    const { target, hasFailed } = this.state.handover ?? {};
+    if (target) this.store.dispatch({ kind: "taken", run: { ...this.#pictured(target()), isChallenge: hasFailed } });
   };
 
-  readonly touch = (target: LabTarget): void => this.#request({ kind: "opened", run: this.#pictured(target) });
+  readonly touch = (target: LabTarget): void => this.store.dispatch({ kind: "opened", run: this.#pictured(target) });
 
   /** Returns the run that the text's picture shows, at the pictured step. */
   get picturedRun(): PaneQuestion["pictured"] {
-    const target = this.handover.state?.target();
-    return target && { target: this.#pictured(target).target, vocabulary: this.passage.state?.vocabulary };
+    const target = this.state.handover?.target();
+    return target && { target: this.#pictured(target).target, vocabulary: this.state.passage?.vocabulary };
   }
 
   /** Opens the run that a simulation's entry describes. */
   enter(target: LabTarget): void {
-    this.#request({ kind: "entered", run: { ...this.#begin(target), from: undefined } });
+    this.store.dispatch({ kind: "entered", run: { ...this.#begin(target), from: undefined } });
   }
 
   /** Follows a link, or the command of a simulation that has no entry. */
   open(target: LabTarget): void {
     if (!namesOnlyLab(target)) return this.openLink(target);
-    if (!this.showsRun && this.handover.state?.lab === target.lab) return this.takeControls();
+    if (!this.showsRun && this.state.handover?.lab === target.lab) return this.takeControls();
     const casts = this.#session.casts();
     const fresh = this.#begin(Object.hasOwn(casts, target.lab) ? { ...target, casts } : target);
     const { id, target: start } = this.#session.lastRunOf(target.lab) ?? fresh;
-    this.#request({ kind: "named", run: { ...fresh, id, target: start } });
+    this.store.dispatch({ kind: "named", run: { ...fresh, id, target: start } });
   }
 
   openLink(target: LabTarget, proposal?: string): void {
-    this.#request({ kind: "opened", run: { ...this.#begin(target), proposal } });
+    this.store.dispatch({ kind: "opened", run: { ...this.#begin(target), proposal } });
   }
 
   /** Continues one of the reader's stored runs. */
   reopen(id: number, target: LabTarget): void {
-    this.#request({ kind: "opened", run: { ...this.#begin(target), id } });
+    this.store.dispatch({ kind: "opened", run: { ...this.#begin(target), id } });
   }
 
   restore(saved: SavedLab): void {
@@ -149,23 +119,18 @@ export class Pane implements HandoverPort {
 
   /** Switches a rule of the run on screen. Returns false if there is no such run. */
   switchRule({ lab, id }: { readonly lab: string; readonly id: string }): boolean {
-    const protocol = this.protocol.state;
+    const { protocol } = this.state;
     return protocol?.rules.lab === lab && protocol.switchRule(id);
-  }
-
-  #request(event: PaneEvent): void {
-    this.store.dispatch(event);
-    this.requests.dispatch();
   }
 
   /** The run does not continue the passage's picture, so it does not inherit its title. */
   #begin(target: LabTarget): PaneRun {
     this.#lastId = Math.max(Date.now(), this.#lastId + 1);
-    return { id: this.#lastId, target, from: this.passage.state && { ...this.passage.state, title: undefined } };
+    return { id: this.#lastId, target, from: this.state.passage && { ...this.state.passage, title: undefined } };
   }
 
   #pictured(target: LabTarget): PaneRun {
-    const from = this.passage.state;
+    const from = this.state.passage;
     return { ...this.#begin({ ...target, casts: from?.casts ?? this.#session.casts() }), from };
   }
 }

@@ -1,7 +1,7 @@
 // The pane as a tab remembers it.
 import * as z from "zod/mini";
 import { labTarget, savedLabSchema } from "#programs/wire/run";
-import type { PaneState } from "./state";
+import { isWide, type PaneState, picture, shownRun } from "./state";
 
 const text = z.optional(z.string());
 
@@ -24,10 +24,13 @@ export const savedPaneSchema = z.object({
 });
 type SavedPane = z.infer<typeof savedPaneSchema>;
 
-export function toSavedPane({ run, closed, isWide = false }: PaneState): SavedPane | undefined {
-  const latest = run ?? closed;
-  return latest && { run: latest, displaced: run && closed, isShown: run !== undefined, isWide };
+export function toSavedPane(state: PaneState): SavedPane | undefined {
+  const run = shownRun(state);
+  const latest = run ?? state.closed;
+  return latest && { run: latest, displaced: run && state.closed, isShown: run !== undefined, isWide: isWide(state) };
 }
 
 export const fromSavedPane = (saved: SavedPane | undefined): PaneState =>
-  saved?.isShown ? { run: saved.run, closed: saved.displaced, isWide: saved.isWide } : { closed: saved?.run };
+  saved?.isShown
+    ? { content: { kind: "run", run: saved.run, isWide: saved.isWide, covers: picture }, closed: saved.displaced }
+    : { content: picture, closed: saved?.run };

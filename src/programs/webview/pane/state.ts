@@ -1,10 +1,12 @@
-// What the pane beside a session's text shows, and its transitions. The text's own picture is not part of this state,
-// because it is derived from the reading position.
+// The state of the pane beside a session's text, and its transitions.
+import type { JSX } from "preact";
 import { deepEqual } from "#simulator/kernel/canonical";
 import type { Casts } from "#reading/model/scene";
 import type { Note } from "#programs/wire/note";
 import type { LabTarget, SavedLab } from "#programs/wire/run";
 import type { AskedRun } from "../player/asked-run";
+import type { RulesInPlay } from "../player/rules-in-play";
+import type { Handover } from "../stage/handover";
 
 /** A stretch of text with one picture: a scene of the guide, a section of the paper, or a discussion point. */
 export interface PanePassage {
@@ -57,17 +59,40 @@ export interface PaneRun {
   readonly from?: PanePassage | undefined;
 }
 
-/** A run stays, whatever the reader scrolls to, until they close it, ask for another picture, part or section. */
-export interface PaneState {
-  /** Without one, the pane shows the text's picture. */
-  readonly run?: PaneRun | undefined;
+/** The text's picture is derived from the reading position, so it needs no state here. */
+type Backdrop = { readonly kind: "picture" } | { readonly kind: "answer"; readonly question: PaneQuestion };
+
+/** A run stays, whatever the reader scrolls to, until they close it or ask for another picture, part or section. */
+export type PaneContent =
+  | Backdrop
+  | { readonly kind: "run"; readonly run: PaneRun; readonly isWide: boolean; readonly covers: Backdrop };
+
+/** What the text, its picture and the player report to each other while they are on screen. */
+export interface PaneReports {
+  /** The passage that is being read. Undefined if the text has nothing for the pane. */
+  readonly passage?: PanePassage | undefined;
+  /** The run that the text's picture offers to the reader. */
+  readonly handover?: Handover | undefined;
+  /** The box in which the reader asks about the paper on screen. */
+  readonly box?: JSX.Element | undefined;
+  /** The place for the run's card, in the unfolded entry at which the run began. */
+  readonly column?: HTMLElement | undefined;
+  /** The protocol that the reader is running. `switchRule` returns false if it has no such rule. */
+  readonly protocol?: { readonly rules: RulesInPlay; readonly switchRule: (id: string) => boolean } | undefined;
+}
+
+export interface PaneState extends PaneReports {
+  readonly content: PaneContent;
   /** A run that was closed, or displaced by another. It is kept so that it can be resumed. */
   readonly closed?: PaneRun | undefined;
-  /** Whether the run hides the text. */
-  readonly isWide?: boolean;
   /** Whether the sheet of a narrow window is lowered, to leave the room to the text. */
-  readonly isLowered?: true | undefined;
+  readonly isLowered?: boolean;
+  /** The reader's latest request, unless the focus must not follow it into or out of a run. */
+  readonly focusRequest?: PaneRequest | undefined;
 }
+
+/** The run on screen and the closed one. */
+export type PaneRuns = Pick<PaneState, "closed"> & { readonly run?: PaneRun | undefined };
 
 /** How the reader asked for a run, which decides whether it continues the one that they have. */
 type RunRequest =
@@ -80,16 +105,42 @@ type RunRequest =
   /** By the simulation's name alone. */
   | "named";
 
-export type PaneEvent =
-  | { readonly kind: RunRequest | "restored"; readonly run: PaneRun }
+/** The reader asks to see something. This also raises the sheet, and moves the focus. */
+export type PaneRequest =
+  | { readonly kind: RunRequest; readonly run: PaneRun }
+  | { readonly kind: "asked"; readonly question: PaneQuestion }
+  /** “Close” shows what the run has covered, and “Resume” shows the closed run. */
   | { readonly kind: "closed" | "resumed" }
+  /** The reader wants the text's picture, in place of both their run and their answer. */
+  | { readonly kind: "cleared" };
+
+export type PaneEvent =
+  | PaneRequest
+  | { readonly kind: "restored"; readonly run: PaneRun }
   /** The reader has gone to a part or a section that has its own picture. */
   | { readonly kind: "setAside" }
+  | { readonly kind: "answerDismissed" | "focusLeft" }
   | { readonly kind: "sheetMoved"; readonly isLowered: boolean }
   /** Back has returned to a place at which the pane had these runs. */
-  | ({ readonly kind: "returned" } & Pick<PaneState, "run" | "closed">)
+  | ({ readonly kind: "returned" } & PaneRuns)
   | { readonly kind: "resized"; readonly isWide: boolean }
-  | { readonly kind: "played"; readonly id: number; readonly change: Pick<PaneRun, "saved" | "title"> };
+  | { readonly kind: "played"; readonly id: number; readonly change: Pick<PaneRun, "saved" | "title"> }
+  | { readonly kind: "reported"; readonly reports: PaneReports };
+
+export const picture: Backdrop = { kind: "picture" };
+
+const backdropOf = (content: PaneContent): Backdrop => (content.kind === "run" ? content.covers : content);
+
+export const shownRun = ({ content }: PaneState): PaneRun | undefined =>
+  content.kind === "run" ? content.run : undefined;
+
+export const isWide = ({ content }: PaneState): boolean => content.kind === "run" && content.isWide;
+
+/** Returns the open question, even while a run covers its answer. */
+export function openQuestionOf({ content }: PaneState): PaneQuestion | undefined {
+  const backdrop = backdropOf(content);
+  return backdrop.kind === "answer" ? backdrop.question : undefined;
+}
 
 export const countMoves = (run: Pick<LabTarget, "turn"> | undefined): number => run?.turn?.moves.length ?? 0;
 
@@ -137,11 +188,18 @@ function runToKeep(...candidates: readonly (PaneRun | undefined)[]): PaneRun | u
 }
 
 function withRunShown(state: PaneState, request: RunRequest, asked: PaneRun): PaneState {
-  const runs = [state.run, state.closed];
+  const runs = [shownRun(state), state.closed];
   const run = runs.find((each) => each && continues(request, each, asked)) ?? asked;
-  if (run === state.run) return state;
-  return { run, closed: runToKeep(...runs.filter((each) => each !== run)), isWide: state.isWide ?? false };
+  if (run === runs[0]) return state;
+  const content: PaneContent = { kind: "run", run, isWide: isWide(state), covers: backdropOf(state.content) };
+  return { ...state, content, closed: runToKeep(...runs.filter((each) => each !== run)) };
 }
+
+const withRunClosed = (state: PaneState, content: Backdrop): PaneState => ({
+  ...state,
+  content,
+  closed: runToKeep(shownRun(state), state.closed),
+});
 
 function withChange(run: PaneRun, change: Pick<PaneRun, "saved" | "title">): PaneRun {
   // A run that came with a saved state may have left its first screen already.
@@ -150,48 +208,55 @@ function withChange(run: PaneRun, change: Pick<PaneRun, "saved" | "title">): Pan
 }
 
 export function update(state: PaneState, event: PaneEvent): PaneState {
-  const next = updateRuns(state, event);
-  const isLowered = leavesLowered(state, event) || undefined;
-  return next.isLowered === isLowered ? next : { ...next, isLowered };
-}
-
-/** Whatever the reader asks to see in the pane raises its sheet. */
-function leavesLowered({ isLowered }: PaneState, event: PaneEvent): boolean {
-  if (event.kind === "sheetMoved") return event.isLowered;
-  return isLowered === true && ["restored", "returned", "setAside", "resized", "played"].includes(event.kind);
-}
-
-function updateRuns(state: PaneState, event: PaneEvent): PaneState {
-  const { run, closed, isWide = false } = state;
+  const { content, closed } = state;
+  const run = shownRun(state);
+  const backdrop = backdropOf(content);
+  const granted = (next: PaneState, focusRequest: PaneRequest): PaneState => ({
+    ...next,
+    isLowered: false,
+    focusRequest,
+  });
   switch (event.kind) {
     case "opened":
     case "taken":
     case "entered":
     case "named":
-      return withRunShown(state, event.kind, event.run);
+      return granted(withRunShown(state, event.kind, event.run), event);
+    case "resumed":
+      return granted(closed ? withRunShown(state, "opened", closed) : state, event);
+    case "asked":
+      return granted(withRunClosed(state, { kind: "answer", question: event.question }), event);
+    case "closed":
+      return granted(withRunClosed(state, backdrop), event);
+    case "cleared":
+      return granted(withRunClosed(state, picture), event);
+    case "setAside":
+      return run ? { ...state, content: backdrop, closed: run, focusRequest: undefined } : state;
+    case "answerDismissed":
+      return { ...state, content: content.kind === "run" ? { ...content, covers: picture } : picture };
     case "restored": {
       if (run) return state;
       const isUpToDate = closed?.id === event.run.id && (closed.saved?.keptAt ?? 0) >= (event.run.saved?.keptAt ?? 0);
-      return { run: isUpToDate ? closed : event.run, isWide };
+      return withRunShown({ ...state, closed: isUpToDate ? closed : undefined }, "opened", event.run);
     }
-    case "closed":
-      return run ? { closed: runToKeep(run, closed) } : state;
-    case "setAside":
-      return run ? { closed: run } : state;
-    case "sheetMoved":
-      return state;
-    case "resumed":
-      return closed ? withRunShown(state, "opened", closed) : state;
     case "returned": {
       if (event.run) return withRunShown(state, "opened", event.run);
       const earlier = [run, closed].find((each) => each && each.id === event.closed?.id) ?? event.closed;
-      return { closed: runToKeep(earlier, run, closed) };
+      return { ...state, content: backdrop, closed: runToKeep(earlier, run, closed), focusRequest: undefined };
     }
     case "resized":
-      return !run || isWide === event.isWide ? state : { ...state, isWide: event.isWide };
+      if (content.kind !== "run" || content.isWide === event.isWide) return state;
+      return { ...state, content: { ...content, isWide: event.isWide } };
     case "played":
-      if (run?.id === event.id) return { ...state, run: withChange(run, event.change) };
+      if (content.kind === "run" && content.run.id === event.id)
+        return { ...state, content: { ...content, run: withChange(content.run, event.change) } };
       // A run saves itself once more as it leaves the screen.
       return closed?.id === event.id ? { ...state, closed: withChange(closed, event.change) } : state;
+    case "sheetMoved":
+      return { ...state, isLowered: event.isLowered };
+    case "focusLeft":
+      return { ...state, focusRequest: undefined };
+    case "reported":
+      return { ...state, ...event.reports };
   }
 }

@@ -47,13 +47,15 @@ export function watch<State, Part>(
   });
 }
 
-/** Returns the store's state, and renders the component again when it changes. */
-export function useStore<State>(store: ReadableStore<State>): State {
-  const [, setSeen] = useState(store.state);
+/** Returns a part of the store's state, and renders the component again when that part changes. */
+export function useSelected<State, Part>(store: ReadableStore<State>, select: (state: State) => Part): Part {
+  const [, setSeen] = useState(select(store.state));
   useLayoutEffect(() => {
     // A child's effect may have changed the state since this component rendered.
-    setSeen(store.state);
-    return store.subscribe(() => setSeen(store.state));
+    setSeen(select(store.state));
+    return store.subscribe(() => setSeen(select(store.state)));
   }, [store]);
-  return store.state;
+  return select(store.state);
 }
+
+export const useStore = <State>(store: ReadableStore<State>): State => useSelected(store, (state) => state);

@@ -136,9 +136,7 @@ function Drawing(
   useLayoutEffect(() => {
     if (animation && isOver && beat) setState((prev) => (prev.animation === beat ? finishAnimation(prev) : prev));
   }, [isOver, beat]);
-  useLayoutEffect(() =>
-    playhead.dispatch(beat && !isOver ? lerp(beat.from, beat.to, progress) : undefined),
-  );
+  useLayoutEffect(() => playhead.dispatch(beat && !isOver ? lerp(beat.from, beat.to, progress) : undefined));
   useLayoutEffect(() => () => playhead.dispatch(undefined), []);
   const shapes = isOver ? diagramShapes(diagram) : animation.frame(progress * animation.duration);
   lastRendered.current = { diagram, shapes, cursor: state.cursor, isAtRest: isOver };

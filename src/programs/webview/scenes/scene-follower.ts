@@ -24,7 +24,7 @@ import {
 import { labTargetOf } from "../platform/clicks";
 import { debounce } from "../platform/debounce";
 import { operate } from "../platform/operate";
-import { createStore } from "../platform/store";
+import { createStore, watch } from "../platform/store";
 import type { StageProps } from "../stage/showing";
 import { announceFailure } from "../ui/status";
 import { addOwnQuestion, drawStage } from "./draw-stage";
@@ -40,6 +40,7 @@ import { causeWriter, Switches } from "./switches";
 import { isReaderBusy, isWritingNote, listenToText, STOP } from "./text-input";
 import { TextScroller } from "./text-scroller";
 import type { Pane } from "../pane/pane";
+import { shownRun } from "../pane/state";
 
 interface SceneHost extends Pick<StageProps, "failed" | "stills"> {
   readonly pane: Pane;
@@ -91,7 +92,7 @@ export class SceneFollower {
     this.#text = new GuideText(host.progress);
     this.#switches = new Switches(this.#text, host.pane);
     new ResizeObserver(this.#settleSoon).observe(page);
-    host.pane.store.subscribe(() => markInstructions(this.#instructions, this.#pictured));
+    watch(host.pane.store, shownRun, () => markInstructions(this.#instructions, this.#pictured));
     listenToText(page, {
       pointAtWord: (word, within) => this.#pointAtWord(word, within),
       dwell: (stop) => this.#choose(stop, "pointed"),
@@ -209,7 +210,7 @@ export class SceneFollower {
   /** Tells the pane which of the guide's passages is being read, if any. */
   #tellPane(scene: Scene | undefined): void {
     const { pane } = this.#host;
-    const before = pane.passage.state?.id;
+    const before = pane.state.passage?.id;
     if (scene) pane.reach({ id: PASSAGE_PREFIX + scene.id, title: scene.headline, reading: scene.reading });
     else if (before?.startsWith(PASSAGE_PREFIX)) pane.leave(before);
   }
@@ -252,7 +253,7 @@ export class SceneFollower {
 
   /** The passage whose own picture the pane shows: on the stage, or as a run that the reader has taken over. */
   get #pictured(): ScenePassage | undefined {
-    const { run } = this.#host.pane.store.state;
+    const { run } = this.#host.pane;
     const { kind } = this.#state.stage;
     if (!run) return kind === "flipped" || kind === "linked" ? undefined : this.#current;
     // Only a run that continues a passage's picture has its title.

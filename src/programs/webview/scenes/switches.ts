@@ -31,8 +31,8 @@ export class Switches {
     this.#text = text;
     this.#pane = pane;
     watch(
-      pane.protocol,
-      (protocol) => protocol?.rules.off.join(),
+      pane.store,
+      ({ protocol }) => protocol?.rules.off.join(),
       () => this.#mark(),
     );
   }
@@ -65,7 +65,7 @@ export class Switches {
 
   /** Only a rule that the reader has switched off is struck through, because a cure has yet to be read. */
   #mark(): void {
-    const rules = this.#pane.protocol.state?.rules;
+    const rules = this.#pane.state.protocol?.rules;
     for (const sentence of this.#sentences) {
       const rule = this.of(sentence)?.rule;
       const startsOff = rule !== undefined && this.#startingOff.has(rule);

@@ -116,7 +116,7 @@ function guide(scrollTop = 0) {
   const drawn: StageProps[] = [];
   const spy = vi.spyOn(drawing, "drawStage").mockImplementation(async (_, props) => void drawn.push(props));
   onTestFinished(() => spy.mockRestore());
-  const pane = new Pane({}, { lastRunOf: () => undefined, casts: () => ({}) });
+  const pane = new Pane({ content: { kind: "picture" } }, { lastRunOf: () => undefined, casts: () => ({}) });
   const reader = { progress: pathNotStarted, reached: "", isCovered: false };
   const follower = new SceneFollower(page, {
     pane,
@@ -172,7 +172,7 @@ function guide(scrollTop = 0) {
 
 it("stages the passage that a scroll settles on, marks its bar and tells the pane", () => {
   const { page, scrollTo, wait, pane, stage } = guide();
-  expect([scrollTo(3000, 79), wait(1), pane.passage.state?.title]).toEqual(["cover", "end", "end"]);
+  expect([scrollTo(3000, 79), wait(1), pane.state.passage?.title]).toEqual(["cover", "end", "end"]);
   expect(stage().showing).toMatchObject({ topic: "Summary", isRequested: false, holder: undefined });
   const bars = [...page.querySelectorAll<HTMLElement>(".scene-bar")];
   expect(bars.map(({ className }) => className.endsWith("scene-marker"))).toEqual([false, false, false, false, true]);
@@ -202,12 +202,12 @@ it("draws nothing while the article is out of the window, and draws again after 
   expect(guide(-1100).drawn).toEqual([]);
   const { follower, drawn, pane, scrollTo } = guide();
   follower.leave();
-  expect(pane.passage.state).toBeUndefined();
+  expect(pane.state.passage).toBeUndefined();
   follower.refresh();
   follower.reload();
-  expect([drawn.length, pane.passage.state?.title]).toEqual([3, "cover"]);
+  expect([drawn.length, pane.state.passage?.title]).toEqual([3, "cover"]);
   scrollTo(9001);
-  expect([drawn.length, pane.passage.state]).toEqual([3, undefined]);
+  expect([drawn.length, pane.state.passage]).toEqual([3, undefined]);
 });
 
 it("keeps its picture when the passages are found again, unless that passage has been hidden", () => {
@@ -385,7 +385,7 @@ it("lets a switch show and change the rule of the reader's own run of that proto
   const { click, find, pane, stage } = guide(600);
   const switchRule = vi.fn(() => true);
   const states = ["zab", "raft"].map((lab) => {
-    pane.protocol.dispatch({ rules: { lab, off: ["once", lab] } as never, switchRule });
+    pane.report({ protocol: { rules: { lab, off: ["once", lab] } as never, switchRule } });
     return switchState(find);
   });
   click(".rule-sentence");

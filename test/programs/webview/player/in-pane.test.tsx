@@ -20,7 +20,10 @@ const lesson = openPage(paxos, { lab: "paxos" });
 const saved = { ...toSavedLab(lesson), keptAt: 10, runId: 1 };
 
 function paneAtPicture(): Pane {
-  const pane = new Pane({}, { lastRunOf: (lab) => (lab === "f4" ? stored : undefined), casts: () => ({}) });
+  const pane = new Pane(
+    { content: { kind: "picture" } },
+    { lastRunOf: (lab) => (lab === "f4" ? stored : undefined), casts: () => ({}) },
+  );
   pane.reach({ id: "here", title: "Tea" });
   pane.offer({ lab: "paxos", target: () => pictured });
   return pane;
@@ -35,14 +38,14 @@ describe("the pane", () => {
   ])("%s", (_, target, run) => {
     const pane = paneAtPicture();
     pane.open(target);
-    expect(pane.store.state).toMatchObject({ run });
+    expect(pane.run).toMatchObject(run);
   });
 
   test("gives runs different ids, even within a millisecond", () => {
     const pane = paneAtPicture();
     const ids = [1, 2, 3].map(() => {
       pane.touch(pictured);
-      return pane.store.state.run?.id;
+      return pane.run?.id;
     });
     expect(new Set(ids).size).toBe(3);
   });
@@ -51,7 +54,7 @@ describe("the pane", () => {
     const pane = paneAtPicture();
     const [withdrawOld, withdrawNew] = ["old", "new"].map((lab) => pane.offer({ lab, target: () => pictured }));
     pane.takeControls();
-    const standing = () => [pane.passage.state?.id, pane.handover.state?.lab, pane.showsRun];
+    const standing = () => [pane.state.passage?.id, pane.state.handover?.lab, pane.showsRun];
     withdrawOld!();
     pane.leave("earlier");
     expect(standing()).toEqual(["here", "new", true]);
@@ -65,16 +68,16 @@ describe("the pane", () => {
     const steps = [() => pane.restore(saved), pane.resume, () => pane.leaveFocus(), pane.resume];
     const takesFocus = steps.map((step) => {
       step();
-      return pane.takesFocus;
+      return pane.state.focusRequest !== undefined;
     });
-    expect([takesFocus, pane.store.state.run?.id]).toEqual([[false, true, false, true], saved.runId]);
+    expect([takesFocus, pane.run?.id]).toEqual([[false, true, false, true], saved.runId]);
   });
 
   test("naming the pictured simulation leaves a run of it on screen", () => {
     const pane = paneAtPicture();
     pane.openLink({ lab: "paxos", step: 1 });
     pane.open({ lab: "paxos" });
-    expect(pane.store.state).toMatchObject({ run: { target: { step: 1 } } });
+    expect(pane.run).toMatchObject({ target: { step: 1 } });
   });
 
   test.each<[string, (pane: Pane) => void, boolean, string]>([
@@ -82,7 +85,7 @@ describe("the pane", () => {
     ["a lowered picture", () => {}, true, "title, Take the controls, Show the pane, divider"],
     [
       "a picture with controls of its own",
-      (pane) => pane.offer({ ...pane.handover.state!, isInteractive: true }),
+      (pane) => pane.offer({ ...pane.state.handover!, isInteractive: true }),
       false,
       "Hide the pane, divider",
     ],
@@ -169,7 +172,7 @@ describe("a run's host", () => {
     const pane = paneAtPicture();
     pane.restore(saved);
     const call = vi.fn().mockResolvedValue(answer);
-    return { pane, call, host: paneHost(pane.store.state.run!, { pane, call, editor: call }, isPublic) };
+    return { pane, call, host: paneHost(pane.run!, { pane, call, editor: call }, isPublic) };
   }
 
   test.each([
@@ -184,7 +187,7 @@ describe("a run's host", () => {
     const { pane, call, host } = hosted({});
     await host.save({ ...saved, cursor: 5, runId: undefined });
     expect(call.mock.calls).toEqual([["keepRun", { ...saved, cursor: 5 }]]);
-    expect(pane.store.state.run?.saved?.cursor).toBe(5);
+    expect(pane.run?.saved?.cursor).toBe(5);
   });
 
   test("keeps the reader's notes off a meeting's shared screen", async () => {

@@ -4,7 +4,7 @@ import { expect, test } from "vitest";
 import { turnsIn, withAnswer, withFollowUp } from "#reading/model/asked-question";
 import { NoteService } from "#programs/webview/notes/note-service";
 import { visibleNotes } from "#programs/webview/notes/notes-state";
-import type { PaneQuestion } from "#programs/webview/pane/state";
+import { Pane } from "#programs/webview/pane/pane";
 import { createStore } from "#programs/webview/platform/store";
 import { AnswerPane, type AnswerProps } from "#programs/webview/session/ask/answer-pane.tsx";
 import { PageConversations } from "#programs/webview/pages/session/page-conversations";
@@ -51,7 +51,7 @@ function openSession(notes: readonly Note[], verdict = {}) {
     allowModel: ({ paper, id }) => consents.set(paper, id),
     askModel: ({ messages }) => sent.push(messages.map(({ text }) => text).join()),
   };
-  const question = createStore<PaneQuestion | undefined, PaneQuestion | undefined>(undefined, (_, next) => next);
+  const sessionPane = new Pane({ content: { kind: "picture" } }, { lastRunOf: () => undefined, casts: () => ({}) });
   const conversations = new PageConversations();
   const papers = new Map<string, unknown>();
   const host = {
@@ -60,15 +60,16 @@ function openSession(notes: readonly Note[], verdict = {}) {
     asking: () => ({ prepare: () => {} }),
     notes: service,
     notesView: { positionOf: () => undefined },
-    pane: { question, store: createStore({}, (state) => state), passage: { state: undefined } },
+    pane: sessionPane,
     papers: { loads: createStore(papers, (state) => state), open: async () => ({}) },
     call: async () => ({ items: [], context: [] }),
     editor: async (name: string, params: never) => handlers[name]?.(params),
   };
   const open = async (note: Note, sends = true, session = "one", title = "Leases"): Promise<HTMLElement> => {
-    question.dispatch({ note, sends });
+    const asked = { note, sends };
+    sessionPane.store.dispatch({ kind: "asked", question: asked });
     const path = { session, readings: [], related: [{ id: "island", title }], scenes: [], topics: [], casts: {} };
-    const props = { host, path, asked: question.state, place: "guide" } as unknown as AnswerProps;
+    const props = { host, path, asked, place: "guide" } as unknown as AnswerProps;
     openQuestion(conversations.questions, props.host, props.path, props.asked);
     const root = await user.show(<AnswerPane {...props} question={conversations.questions.state.get(note.id)!} />);
     await settle();
@@ -86,7 +87,7 @@ function openSession(notes: readonly Note[], verdict = {}) {
     models,
     papers,
     sent,
-    question,
+    sessionPane,
     close: (root: HTMLElement) => settle(() => render(null, root)),
     begin: (text: string) => settle(() => conversations.receivers.forEach((receive) => receive({ text }))),
     receive: (text = "Because.") =>
@@ -318,5 +319,14 @@ test("a screen without the pane closes the question", async () => {
   const note = noteOf({});
   const page = openSession([note]);
   await page.close(await page.open(note));
-  expect(page.question.state).toBeUndefined();
+  expect(page.sessionPane.isCovered).toBe(false);
+});
+
+test("an answer that leaves the screen late does not close the question that has replaced it", async () => {
+  const [first, second] = [noteOf({}), noteOf({ id: "second" })];
+  const page = openSession([first, second]);
+  const earlier = await page.open(first, false);
+  await page.open(second, false);
+  await page.close(earlier);
+  expect(page.sessionPane.state.content).toMatchObject({ question: { note: second } });
 });

@@ -333,8 +333,12 @@ it("returns from a simulation's passage to the step, the place and the choice of
   const place = { block: 30, offset: 5 };
   const { go, screen, store, actions, asked } = session({ progress: onStep("check:1"), saved: { place } });
   go.introduce({ target: { lab: "raft" }, anchor: "own", isEntry: false });
-  expect([screen(), actions.pane.takesFocus, store.state.history.back]).toEqual(["guide", false, [place]]);
-  expect(actions.pane.store.state).toMatchObject({ run: { target: { lab: "raft", casts: fullPath.casts } } });
+  expect([screen(), actions.pane.state.focusRequest !== undefined, store.state.history.back]).toEqual([
+    "guide",
+    false,
+    [place],
+  ]);
+  expect(actions.pane.run).toMatchObject({ target: { lab: "raft", casts: fullPath.casts } });
   expect(asked.at(-1)).toEqual(["hold", { block: 4, offset: -50 }]);
   go.introduce({ target: { lab: "vr" }, anchor: pathAnchor("watch:vr"), isEntry: false });
   go.returnToBookmark();
@@ -412,7 +416,7 @@ it.each<readonly [string, (it: Session) => unknown, boolean]>([
   act(opened);
   expect(pane.showsRun).toBe(stays);
   if (!stays) pane.resume();
-  expect(pane.store.state.run?.target.lab).toBe("raft");
+  expect(pane.run?.target.lab).toBe("raft");
 });
 
 it("lowers a narrow window's sheet on leaving the guide, and raises it for a run", () => {
@@ -479,7 +483,7 @@ it("keeps the way back when the simulation's passage is itself in another part",
 function playAtEntry({ go, actions: { pane } }: Session, lab: string): void {
   go.introduce({ target: { lab }, anchor: "own", isEntry: true });
   const saved = { version: 1, setup: { lab }, turn: { from: 0, moves: [[0, 1]] } } as never;
-  pane.store.dispatch({ kind: "played", id: pane.store.state.run!.id, change: { saved } });
+  pane.store.dispatch({ kind: "played", id: pane.run!.id, change: { saved } });
 }
 
 it.each([
@@ -492,7 +496,10 @@ it.each([
   if (!isClosed) opened.actions.pane.resume();
   playAtEntry(opened, "raft");
   opened.go.endExcursion();
-  const { run, closed } = opened.actions.pane.store.state;
+  const {
+    run,
+    state: { closed },
+  } = opened.actions.pane;
   expect([run?.target.lab, closed?.target.lab]).toEqual(expected);
 });
 
@@ -520,7 +527,11 @@ it("returns from a simulation's passage to a paper that is not on the path", () 
 it("opens a simulation without a passage beside the current step, and returns there from the discussion", () => {
   const { go, screen, actions } = session({ progress: onStep("check:1") });
   go.introduce({ target: { lab: "raft" }, anchor: undefined, isEntry: false });
-  expect([screen(), actions.pane.showsRun, actions.pane.takesFocus]).toEqual(["check:1", true, false]);
+  expect([screen(), actions.pane.showsRun, actions.pane.state.focusRequest !== undefined]).toEqual([
+    "check:1",
+    true,
+    false,
+  ]);
   go.reveal("point");
   go.returnToBookmark();
   expect(screen()).toBe("check:1");
@@ -604,10 +615,7 @@ it("brings back the run that a simulation's passage displaced, if the reader had
   actions.pane.open({ lab: "vr" });
   go.introduce({ target: { lab: "raft" }, anchor: "own", isEntry: false });
   go.returnToBookmark();
-  expect([actions.pane.store.state, store.state.excursion]).toMatchObject([
-    { run: { target: { lab: "vr" } } },
-    undefined,
-  ]);
+  expect([actions.pane.run, store.state.excursion]).toMatchObject([{ target: { lab: "vr" } }, undefined]);
 });
 
 it("drafts a question from the floor once, and remembers the stop at which it was asked", () => {

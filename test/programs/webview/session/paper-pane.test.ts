@@ -51,7 +51,7 @@ function pressing(pressed: object) {
   const content = { passages: { paper: { lines }, floats } };
   const state = { content, rules, currentPage: 1, pressed: undefined, listed: undefined, runRules: undefined };
   const view = { shown: "first", visible: [0], done: [] as string[] };
-  const pane = { protocol: createStore<unknown, unknown>(undefined, (_, next) => next), close: vi.fn() };
+  const pane = { store: createStore<object, object>({}, (_, next) => next), close: vi.fn() };
   const set = (change: object): void => void Object.assign(state, change);
   const scroller = new EventTarget();
   const paper = { state, actions: { set }, navigation: { visibleLines: () => view.visible }, elements: { scroller } };
@@ -91,7 +91,7 @@ it("gives the pane to a pressed picture or a list, and tells the paper which rul
   after(() => set({ listed: "notes" }));
   expect([pane.close.mock.calls.length, state.listed]).toEqual([2, "notes"]);
   after(() => set({ pressed: { kind: "rule", id: "rule 3" } }));
-  after(() => pane.protocol.dispatch({ rules: { off: ["quorum"] } }));
+  after(() => pane.store.dispatch({ protocol: { rules: { off: ["quorum"] } } }));
   expect(state).toMatchObject({ listed: undefined, runRules: { off: ["quorum"] } });
 });
 

@@ -34,7 +34,7 @@ readings:
 `;
   const { season } = readSeason(undefined, "club", [{ fileName: "1.md", source }], registry);
   const path = renderPath(season, season.sessions[0]!, registry, "en");
-  const pane = new Pane({}, { lastRunOf: () => undefined, casts: () => ({}) });
+  const pane = new Pane({ content: { kind: "picture" } }, { lastRunOf: () => undefined, casts: () => ({}) });
   const props = {
     path,
     host: { pane, planPositions: new Map() },

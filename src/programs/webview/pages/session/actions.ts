@@ -41,12 +41,11 @@ import { pageGroup } from "../../notes/page-group";
 import { castsFor } from "#reading/model/scene";
 import { Pane } from "../../pane/pane";
 import { fromSavedPane, toSavedPane } from "../../pane/saved-pane";
-import type { PaneState } from "../../pane/state";
+import type { PaneQuestion, PaneState } from "../../pane/state";
 import { storedRuns } from "../../pane/stored-runs";
 import { withoutAnswers } from "#reading/model/asked-question";
 import type { Asking } from "../../notes/notes-host";
 import { composePage } from "#reading/path/compose-page";
-import type { PaneQuestion } from "../../pane/state";
 import type { PathHost } from "../../session/step-props";
 import { PageConversations } from "./page-conversations";
 import { loadAsk } from "../../session/ask/load-ask";
@@ -89,7 +88,7 @@ export function createActions(
   const pane = createPane(store, fromSavedPane(editor || !savedPane ? savedPane : { ...savedPane, isShown: false }));
   const conversations = new PageConversations();
   const ask = (question: PaneQuestion): void => {
-    pane.showQuestion(question);
+    pane.store.dispatch({ kind: "asked", question });
     const { fullPath, progress: record } = store.state;
     void loadAsk().then(
       ({ openQuestion }) =>
@@ -115,10 +114,10 @@ export function createActions(
   });
   const screens = paperActions(store, papers, !editor);
   const save = (): void => {
-    if (store.state.session !== "") saveState({ ...toSavedState(store.state), pane: toSavedPane(pane.store.state) });
+    if (store.state.session !== "") saveState({ ...toSavedState(store.state), pane: toSavedPane(pane.state) });
   };
   store.subscribe(save);
-  pane.store.subscribe(save);
+  for (const part of ["content", "closed"] as const) watch(pane.store, (state) => state[part], save);
   return {
     call,
     editor,
@@ -170,7 +169,7 @@ function createPane(store: Store<State, PageEvent>, state: PaneState): Pane {
   const pane: Pane = new Pane(state, {
     lastRunOf: (lab) =>
       store.state.progress && storedRuns(store.state.progress).find(({ target }) => target.lab === lab),
-    casts: () => castsFor(store.state.fullPath, pane.passage.state?.reading ?? shownReading(store.state)),
+    casts: () => castsFor(store.state.fullPath, pane.state.passage?.reading ?? shownReading(store.state)),
   });
   // A meeting's screen is shared, so it opens without the reader's run.
   watch(

@@ -50,7 +50,7 @@ export class Excursions {
   start({ openRun, scroll, ...visit }: Visit): void {
     this.#guide.savePosition();
     const { pane } = this.#actions;
-    const runs = pane.store.state;
+    const runs = { run: pane.run, closed: pane.state.closed };
     // The run comes first, because making room for it can reflow the text.
     openRun();
     pane.leaveFocus();

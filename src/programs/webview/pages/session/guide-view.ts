@@ -56,6 +56,7 @@ import { setFinding, watchFinding } from "../../scenes/finding";
 import { wrapGestures } from "../../scenes/instructions";
 import { SceneFollower } from "../../scenes/scene-follower";
 import { SceneStills } from "../../scenes/scene-stills";
+import { isWide, openQuestionOf, shownRun } from "../../pane/state";
 import type { Actions } from "./actions";
 import { type Screen, shownReading } from "./screens";
 import { type PageEvent, type SessionContent, type State, visitedAnchor } from "./state";
@@ -371,28 +372,26 @@ export class GuideView {
     const { pane } = this.#actions;
     const { classList } = document.body;
     const arrange = (): void => {
-      const hasQuestion = pane.question.state !== undefined;
+      const hasQuestion = openQuestionOf(pane.state) !== undefined;
       const position =
         classList.contains("with-run") === pane.showsRun && classList.contains("with-answer") === hasQuestion
           ? undefined
           : positionForReflow();
       const top = position ? scrollY : 0;
-      classList.toggle("with-pane", pane.isCovered || pane.passage.state !== undefined);
+      classList.toggle("with-pane", pane.isCovered || pane.state.passage !== undefined);
       classList.toggle("with-run", pane.showsRun);
-      classList.toggle("with-closed-run", pane.store.state.closed !== undefined);
+      classList.toggle("with-closed-run", pane.state.closed !== undefined);
       classList.toggle("with-answer", hasQuestion);
-      classList.toggle("with-wide-run", pane.store.state.isWide === true);
-      classList.toggle("pane-lowered", pane.store.state.isLowered === true);
+      classList.toggle("with-wide-run", isWide(pane.state));
+      classList.toggle("pane-lowered", pane.state.isLowered === true);
       if (!position) return;
       if (!deepEqual(position, positionForReflow())) this.hold(position);
       this.stage.followPane(scrollY - top);
     };
     arrange();
     // The run's article goes first, so that the position is measured in the text that remains.
-    pane.store.subscribe(() => markRunningEntry(this.#page, pane));
+    watch(pane.store, shownRun, () => markRunningEntry(this.#page, pane));
     pane.store.subscribe(arrange);
-    pane.passage.subscribe(arrange);
-    pane.question.subscribe(arrange);
   }
 
   /** Hides the guide behind another screen. This does not wait for a render, so that an action can focus the text. */

@@ -80,7 +80,10 @@ const handlers: RpcHandlers<typeof readerPageContract> = {
   showRun: ({ run }) => {
     if (run) actions.pane.openLink(run);
     // Closing would raise a phone's sheet even if there were no run.
-    else if (actions.pane.showsRun) actions.pane.store.dispatch({ kind: "closed" });
+    else if (actions.pane.showsRun) {
+      actions.pane.closeRun();
+      actions.pane.leaveFocus();
+    }
   },
   ...articleHandlers,
   replyGrew: (grown) => ({ isWanted: actions.conversations.receive(grown) }),
@@ -236,7 +239,8 @@ async function makeRoomForStage(): Promise<void> {
  * does not do this, because a browser may remember a failed fetch until the page is reloaded.
  */
 function prefetchPlayer(): void {
-  const stop = actions.pane.passage.subscribe(() => {
+  const stop = actions.pane.store.subscribe(() => {
+    if (!actions.pane.state.passage) return;
     stop();
     whenIdle(() => void loadRunView().catch(ignoring("the pane reports it when it shows a run")), 1000);
   });

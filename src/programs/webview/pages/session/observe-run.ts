@@ -41,8 +41,8 @@ export function observeRun(
       if (hasRule) setState((prev) => withRuleSwitched(prev, id));
       return hasRule;
     };
-    if (connected !== setState || !deepEqual(rules, pane.protocol.state?.rules))
-      pane.protocol.dispatch({ rules, switchRule });
+    if (connected !== setState || !deepEqual(rules, pane.state.protocol?.rules))
+      pane.report({ protocol: { rules, switchRule } });
     connected = setState;
     const rule = brokenRuleOf(state);
     if (rule !== undefined && rule !== recorded) updateProgress((before) => withFailure(before, state, rule));

@@ -5,10 +5,10 @@ import type { PathProgress } from "#reading/path/progress";
 import { runStopId } from "#reading/path/talk";
 import type { LabTarget } from "#programs/wire/run";
 import type { UserLabCode } from "#programs/wire/user-lab-code";
-import { countMoves, type PaneRun } from "../../pane/state";
+import { countMoves, isWide, type PaneRun } from "../../pane/state";
 import { withStoredRun } from "../../pane/stored-runs";
 import { guessStore } from "../../session/discussion/guesses";
-import { createStore, type ReadableStore, useStore } from "../../platform/store";
+import { createStore, type ReadableStore, useSelected, useStore } from "../../platform/store";
 import { describeProblem } from "../../player/code/user-code";
 import { PaneOptions } from "../../player/frame/options-menu";
 import { TextColumn } from "../../player/frame/text-column";
@@ -46,9 +46,9 @@ export interface RunProps {
 /** Key it by the run's id. */
 export function RunView(props: RunProps): JSX.Element {
   const { pane } = props.session;
-  const column = useStore(pane.column);
-  const { isWide } = useStore(pane.store);
-  const hasText = useMediaQuery(`(width >= ${breakpoints.medium}px)`) && props.isBesideGuide && !isWide;
+  const column = useSelected(pane.store, (state) => state.column);
+  const hidesText = useSelected(pane.store, isWide);
+  const hasText = useMediaQuery(`(width >= ${breakpoints.medium}px)`) && props.isBesideGuide && !hidesText;
   return (
     <TextColumn.Provider value={hasText ? column : undefined}>
       <Run {...props} />
@@ -85,7 +85,7 @@ function Run(props: RunProps): JSX.Element {
       unsubscribe();
       removeEventListener("pagehide", actions.run.save);
       actions.run.save();
-      pane.protocol.dispatch(undefined);
+      pane.report({ protocol: undefined });
       report(undefined);
       store();
     };

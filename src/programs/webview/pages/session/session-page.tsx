@@ -7,13 +7,14 @@ import { safeDecodeUri } from "#reading/model/anchor";
 import { composePage } from "#reading/path/compose-page";
 import { withSharedQuestions } from "#reading/meeting/agenda-notes";
 import { LazyMeeting } from "../../meeting/lazy-meeting";
+import { openQuestionOf } from "../../pane/state";
 import { storedRuns } from "../../pane/stored-runs";
 import { showHeader } from "../../session/session-header";
 import { PathFrame } from "../../session/path-frame";
 import { StepNote } from "../../session/step-note";
 import type { PathHost } from "../../session/step-props";
 import { pageElement } from "../../platform/html-element";
-import { type ReadableStore, useStore } from "../../platform/store";
+import { type ReadableStore, useSelected, useStore } from "../../platform/store";
 import type { Actions } from "./actions";
 import { type Screen, shownReading } from "./screens";
 import { hadPlace, type State } from "./state";
@@ -147,7 +148,7 @@ function placeOnPath(path: Path | undefined, at: string | undefined): string | u
 type LazyAnswerProps = Omit<Ask.AnswerProps, "asked" | "question"> & Pick<Actions["conversations"], "questions">;
 
 function LazyAnswer({ questions, ...props }: LazyAnswerProps): JSX.Element | null {
-  const asked = useStore(props.host.pane.question);
+  const asked = useSelected(props.host.pane.store, openQuestionOf);
   const question = useStore(questions).get(asked?.note.id ?? "");
   const { value: loaded, error } = useLoaded(async () => asked && loadAsk(), String(asked !== undefined));
   if (error !== undefined) return <Alert kind="banner" text={error} />;

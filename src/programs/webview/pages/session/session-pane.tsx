@@ -4,7 +4,7 @@ import { studyIds } from "#simulations/descriptions";
 import { pathNotStarted } from "#reading/path/progress";
 import { PaneView } from "../../pane/pane-view";
 import { importWithRetry } from "../../platform/import-with-retry";
-import { type ReadableStore, useStore } from "../../platform/store";
+import { type ReadableStore, useSelected, useStore } from "../../platform/store";
 import { Alert } from "../../ui/alert";
 import { announceFailure } from "../../ui/status";
 import { useLoaded } from "../../ui/use-loaded";
@@ -24,7 +24,7 @@ export function SessionPane({ store, actions, userLabEvents }: Props): JSX.Eleme
   const paper = actions.papers.get(reading);
   const isOfPaper = (lab: string): boolean => paper?.state.stated?.rules.some((rule) => rule.lab === lab) === true;
   const { pane, askAboutRun } = actions;
-  const pictured = useStore(pane.handover)?.lab;
+  const pictured = useSelected(pane.store, ({ handover }) => handover?.lab);
   const askAboutPicture = (): void => {
     const run = pane.picturedRun;
     if (run) askAboutRun(run);

@@ -13,7 +13,7 @@ import { noHistory, type PageHistory, recordJump } from "../../platform/page-his
 import type { KnownPdfs } from "#reading/path/track";
 import type { SavedState } from "./saved-state";
 import type { SavedPaper } from "../../pdf/paper-host";
-import type { PaneRun, PaneState } from "../../pane/state";
+import type { PaneRun, PaneRuns } from "../../pane/state";
 import {
   readingScreen,
   type ScreenEvent,
@@ -85,7 +85,7 @@ export type PageEvent =
   | { readonly kind: "meetingBegan" | "clockRestarted"; readonly now: number }
   | { readonly kind: "scrolled"; readonly place: ReadingPosition }
   /** `runs` are those that the pane had, and `arrival` leads to the screen that holds the passage. */
-  | ({ readonly kind: "excursionBegan"; readonly runs: PaneState; readonly arrival: ScreenEvent } & Pick<
+  | ({ readonly kind: "excursionBegan"; readonly runs: PaneRuns; readonly arrival: ScreenEvent } & Pick<
       Excursion,
       "anchor" | "origin"
     >)
@@ -228,10 +228,10 @@ export function shownPart({ screen, fullPath, progress }: State): string {
   return step?.part === "ready" ? partFragments.ready : partFragments.check;
 }
 
-function placeToLeave(state: State, runs: PaneState): Omit<Excursion, "anchor"> {
+function placeToLeave(state: State, runs: PaneRuns): Omit<Excursion, "anchor"> {
   const { arrivingAt, screen, progress = pathNotStarted, place = topOfPage } = state;
   // A page that was opened for the excursion shows its run already.
-  const { run, closed }: PaneState = arrivingAt === undefined ? runs : {};
+  const { run, closed }: PaneRuns = arrivingAt === undefined ? runs : {};
   const reading = screen.kind === "paper" ? screen.reading : undefined;
   return { place, step: { at: progress.at, isOpen: progress.isOpen }, reading, run, closed };
 }

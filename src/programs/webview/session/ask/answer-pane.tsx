@@ -9,8 +9,8 @@ import { turnStopId } from "#reading/path/talk";
 import { isPrivateNote } from "#reading/publishing/privacy";
 import { truncate } from "../../notes/note-card";
 import { onFreeEscape } from "../../pane/free-escape";
-import type { PaneQuestion } from "../../pane/state";
-import { useStore } from "../../platform/store";
+import { openQuestionOf, type PaneQuestion } from "../../pane/state";
+import { useSelected, useStore } from "../../platform/store";
 import { TalkButton } from "../../ui/talk-item";
 import { useLoaded } from "../../ui/use-loaded";
 import { focusForward, type StepProps } from "../step-props";
@@ -36,7 +36,7 @@ export function AnswerPane(props: AnswerProps): JSX.Element {
   const visit = useMemo(() => new EvidenceVisit(host), []);
   useStore(question.note.service);
   useStore(question.conversation);
-  const { run } = useStore(host.pane.store);
+  const isCovered = useSelected(host.pane.store, ({ content }) => content.kind === "run");
   const { value: firstSource } = useLoaded(() => question.source());
   const source = question.latestSource ?? firstSource;
   const { root, close } = usePaneLife(props, visit);
@@ -45,7 +45,7 @@ export function AnswerPane(props: AnswerProps): JSX.Element {
   const { current, isOwn, isSaved, id } = question.note;
   return (
     <AnswerView
-      {...{ root, close }}
+      {...{ root, close, isCovered }}
       thread={question}
       labs={pageLabs}
       take={(target) => host.pane.openLink(target)}
@@ -53,7 +53,6 @@ export function AnswerPane(props: AnswerProps): JSX.Element {
       kept={isSaved ? "Your question is saved." : ""}
       paper={{ source, visit }}
       passage={truncate(passageOf(current, path))}
-      isCovered={run !== undefined}
       action={(index) =>
         isOwn && !isPrivateNote(current) && <TalkButton stop={turnStopId(current.id, turnsIn(current.body), index)} />
       }
@@ -85,7 +84,7 @@ export function AnswerPane(props: AnswerProps): JSX.Element {
 /** Gives the pane the focus, and closes it on Escape, on another screen, or when its note is deleted. */
 function usePaneLife({ asked, question, place, host: { pane } }: AnswerProps, visit: EvidenceVisit) {
   const root = useRef<HTMLElement>(null);
-  const dismiss = (): void => pane.question.dispatch(undefined);
+  const dismiss = (): void => pane.store.dispatch({ kind: "answerDismissed" });
   const close = (): void => {
     dismiss();
     if (asked.resumes) return pane.resume();
@@ -103,7 +102,7 @@ function usePaneLife({ asked, question, place, host: { pane } }: AnswerProps, vi
   const leave = (): void => {
     visit.end();
     // A meeting has no place for an answer.
-    if (pane.question.state?.note.id === asked.note.id) dismiss();
+    if (openQuestionOf(pane.state)?.note.id === asked.note.id) dismiss();
   };
   useLayoutEffect(() => leave, []);
   const origin = useRef(place).current;

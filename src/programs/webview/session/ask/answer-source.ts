@@ -53,7 +53,7 @@ export function readingOf(note: Note, { readings }: Path, { pane, notesView }: P
   const reading =
     readings.find(({ id }) => part === JSON.stringify([id])) ??
     readings.find(({ name }) => question.includes(foldText(name))) ??
-    readings.find(({ id }) => note.target.quote && id === pane.passage.state?.reading);
+    readings.find(({ id }) => note.target.quote && id === pane.state.passage?.reading);
   return (reading ?? readings[0])?.id;
 }
 

@@ -12,6 +12,7 @@ import { type CitedSteps, stepsCitedIn } from "#reading/ask/step-citations";
 import { findTurn } from "#reading/ask/turn-mark";
 import { blankQuestion, isAnswered, literalText, splitRun, turnsIn } from "#reading/model/asked-question";
 import { Icon } from "#simulator/views/icon.tsx";
+import { PaneHeader } from "../../pane/pane-header";
 import { useStore } from "../../platform/store";
 import type { ClipPlayback } from "../../player/clip/clip-playback";
 import { Button, IconButton } from "../../ui/button";
@@ -134,8 +135,7 @@ export function AnswerView(props: Props): JSX.Element {
   useKeptFocus(root);
   return (
     <section class="answer-pane" aria-label="Your question" tabIndex={-1} ref={root}>
-      <header class="beside-heading">
-        <h2>{model === undefined ? "Your question" : `Answer by ${model}`}</h2>
+      <PaneHeader heading={model === undefined ? "Your question" : `Answer by ${model}`}>
         {answer && !writing && (
           <Button
             variant="quiet"
@@ -154,7 +154,7 @@ export function AnswerView(props: Props): JSX.Element {
           <MenuButton label="Answer options" class="icon-button" icon={<Icon name="options" />} items={items} />
         )}
         <IconButton name="Close the answer" keys="Escape" icon="close" press={close} />
-      </header>
+      </PaneHeader>
       <div class={fence === undefined ? "answer-body" : "answer-body above-run"}>
         {titles.slice(0, open + 1)}
         {turn && props.related?.(turn.question, reply !== undefined || fence !== undefined)}

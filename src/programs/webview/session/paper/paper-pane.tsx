@@ -46,6 +46,7 @@ import { uniqueBy } from "#base/maps";
 import { capitalise } from "#base/text";
 import { readingNoun } from "#reading/session/reading-noun";
 import { Beside } from "../../pane/beside";
+import { PaneHeader } from "../../pane/pane-header";
 import { OpeningScene, PathScene } from "../path-scene";
 import type { ShownScene } from "../rule-picture";
 import { NoteList, OwnSummary } from "./note-list";
@@ -82,8 +83,8 @@ export function PaperPane(props: Props): JSX.Element {
   const { current, remarks } = annotations;
   useBodyClass("with-question-box", remarks.remarks.length === 0 || offersCommentary(props));
   useLayoutEffect(() => {
-    host.pane.box.dispatch(<QuestionBox {...{ host, paper }} />);
-    return () => host.pane.box.dispatch(undefined);
+    host.pane.report({ box: <QuestionBox {...{ host, paper }} /> });
+    return () => host.pane.report({ box: undefined });
   }, [paper]);
   const passage = {
     // The list keeps its own position as the passages go by.
@@ -317,10 +318,9 @@ function useSection(props: Props, picture: Picture): Content {
         {!reading.hasWrittenPlan && picture.isBare && <OwnSummary {...{ paper, path }} />}
         {sheet && (
           <section class="read-sheet" aria-label={sheetTitles[sheet]}>
-            <header class="beside-heading">
-              <h2>{sheetTitles[sheet]}</h2>
+            <PaneHeader heading={sheetTitles[sheet]}>
               <IconButton name="Close" icon="close" press={close} />
-            </header>
+            </PaneHeader>
             {sheet === "more" ? (
               <MoreInGuide step={step} />
             ) : (

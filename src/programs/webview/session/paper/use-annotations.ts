@@ -151,7 +151,7 @@ export function useAnnotations(
     if (!citation || !cited || !state.content || followedCitations.has(citation)) return;
     followedCitations.add(citation);
     // The paper may have been opened for this remark's simulation, whose lesson has the pane.
-    goTo(cited, host.pane.showsRun && host.pane.store.state.run?.target.lab === labOf(cited.scene.cue));
+    goTo(cited, host.pane.showsRun && host.pane.run?.target.lab === labOf(cited.scene.cue));
   }, [citation, placed]);
   return {
     remarks,

@@ -1,13 +1,13 @@
 // Keeps a paper and the pane in step.
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { useStore } from "../../platform/store";
+import { useSelected } from "../../platform/store";
 import type { PaperProps } from "../step-props";
 
 /** `shown` is the id of the section or the remark that is being read. */
 export function usePaneLink({ paper, host: { pane }, progress }: PaperProps, shown: string): void {
   const { state, actions, navigation } = paper;
   const { pressed, listed } = state;
-  const runRules = useStore(pane.protocol)?.rules;
+  const runRules = useSelected(pane.store, ({ protocol }) => protocol?.rules);
   useLayoutEffect(() => actions.set({ runRules }), [runRules]);
   useLayoutEffect(() => pressed && actions.set({ listed: undefined }), [pressed]);
   useLayoutEffect(() => pressed && pane.close(), [pressed]);

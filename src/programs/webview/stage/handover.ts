@@ -2,7 +2,7 @@
 //
 // The offer is a link to the pictured moment, so the resulting run is saved, shared and restored like any other.
 import { createContext } from "preact";
-import { useContext, useLayoutEffect, useRef } from "preact/hooks";
+import { useContext, useLayoutEffect, useMemo, useRef } from "preact/hooks";
 import type { LabTarget } from "#programs/wire/run";
 
 export interface Handover {
@@ -24,6 +24,18 @@ export interface HandoverPort {
 
 /** Undefined outside the pane. */
 export const HandoverContext = createContext<HandoverPort | undefined>(undefined);
+
+/** Receives the offer of a picture in an answer, because the pane's offer belongs to the picture that this covers. */
+export function useHandoverPort(touch: HandoverPort["touch"]): HandoverPort & { readonly takeControls: () => void } {
+  return useMemo(() => {
+    let offered: Handover | undefined;
+    const offer = (handover: Handover): (() => void) => {
+      offered = handover;
+      return () => void (offered = undefined);
+    };
+    return { offer, touch, takeControls: () => offered && touch(offered.target()) };
+  }, []);
+}
 
 /** Offers a run for as long as the calling component is mounted. */
 export function useHandover(handover: Handover | undefined): HandoverPort | undefined {

@@ -140,14 +140,19 @@ export class ClipPlayback {
   }
 }
 
-/** A clip opens in state `from`, and plays until state `to`. With reduced motion, it opens there instead. */
-export function useClipPlayback(clip: Clip, from = clip.from, to = clip.to): readonly [ClipPlayback, PlaybackStatus] {
-  const playback = useMemo(() => new ClipPlayback(clip, prefersReducedMotion() ? to : from), [clip]);
+/** Plays up to state `to` for as long as the calling component is mounted. */
+export function usePlaying(playback: ClipPlayback, to?: number): PlaybackStatus {
   useLayoutEffect(() => {
     playback.play(to);
     return () => playback.cancel();
   }, [playback]);
-  return [playback, useStore(playback.status)];
+  return useStore(playback.status);
+}
+
+/** A clip opens in state `from`, and plays until state `to`. With reduced motion, it opens there instead. */
+export function useClipPlayback(clip: Clip, from = clip.from, to = clip.to): readonly [ClipPlayback, PlaybackStatus] {
+  const playback = useMemo(() => new ClipPlayback(clip, prefersReducedMotion() ? to : from), [clip]);
+  return [playback, usePlaying(playback, to)];
 }
 
 export const hasReached = ({ state, isMoving }: PlaybackStatus, goal: number): boolean =>

@@ -1,14 +1,13 @@
 // Shows one move of “Invent it”: the attack as a clip, its account, and the tray in which the user answers it.
 import type { JSX } from "preact";
-import { useContext, useEffect, useLayoutEffect, useMemo, useRef } from "preact/hooks";
+import { useContext, useEffect, useMemo, useRef } from "preact/hooks";
 import { newGame } from "#simulator/lab-kit/invent/game";
 import type { StagedAttack } from "#simulator/lab-kit/invent/showing";
 import type { Presenter } from "#simulator/views/presenter";
-import { useStore } from "../../platform/store";
 import { IconButton } from "../../ui/button";
 import { ClipControls } from "../clip/clip-controls";
 import { ClipPicture } from "../clip/clip-picture";
-import { ClipPlayback, hasReached } from "../clip/clip-playback";
+import { ClipPlayback, hasReached, usePlaying } from "../clip/clip-playback";
 import { Card } from "../card";
 import { TextColumn } from "../frame/text-column";
 import { type PlayerCommand, useShortcuts } from "../state/keys";
@@ -33,11 +32,7 @@ function useAttackPlayback(showing: StagedAttack, speed: number) {
   const { clip, start } = showing;
   const playback = useMemo(() => new ClipPlayback(clip, start, { isUnhurried: true }), [showing]);
   playback.speed = speed;
-  useLayoutEffect(() => {
-    playback.play();
-    return () => playback.cancel();
-  }, [playback]);
-  const status = useStore(playback.status);
+  const status = usePlaying(playback);
   // An attack that has ended once still counts as ended if the user goes back.
   const ended = useRef<StagedAttack>(undefined);
   if (hasReached(status, clip.to)) ended.current = showing;

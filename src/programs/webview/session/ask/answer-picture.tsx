@@ -11,7 +11,7 @@ import type { PaperController } from "../../pdf/paper-controller";
 import { caveatOf } from "../../pdf/rules/caveat";
 import { useStore } from "../../platform/store";
 import type { ClipPlayback } from "../../player/clip/clip-playback";
-import { type Handover, HandoverContext, type HandoverPort } from "../../stage/handover";
+import { HandoverContext, useHandoverPort } from "../../stage/handover";
 import { PlaybackListener } from "../../stage/pair-view";
 import { Button } from "../../ui/button";
 import { useLoaded } from "../../ui/use-loaded";
@@ -52,20 +52,8 @@ export function AnswerFigure({ picture, isOwn, ...props }: Props & { readonly is
 }
 
 function RuleRun({ picture, source, ...props }: Props<"rule">): JSX.Element {
-  const { pane } = props.host;
   const [playback, setPlayback] = useState<ClipPlayback>();
-  const [handover, setHandover] = useState<Handover>();
-  // The pane's own offer belongs to the picture that the answer covers.
-  const port = useMemo(
-    (): HandoverPort => ({
-      offer: (offered) => {
-        setHandover(offered);
-        return () => setHandover(undefined);
-      },
-      touch: pane.touch,
-    }),
-    [],
-  );
+  const port = useHandoverPort(props.host.pane.touch);
   const { rules = [], vocabulary } = source.viewer?.state.stated ?? {};
   const stated = rules.find((each) => each === picture.rule);
   const rule = useMemo(() => picture.rule, []);
@@ -80,7 +68,7 @@ function RuleRun({ picture, source, ...props }: Props<"rule">): JSX.Element {
       <HandoverContext.Provider value={port}>
         <PlaybackListener.Provider value={setPlayback}>
           <RulePicture {...props} {...{ rule, vocabulary }} caveat={stated && caveatOf(stated)}>
-            <Button variant="link" onClick={() => handover && pane.touch(handover.target())}>
+            <Button variant="link" onClick={port.takeControls}>
               Take the controls
             </Button>
           </RulePicture>

@@ -1,7 +1,7 @@
 // The run below an answer: the one that the question is about, or the one that the model directed. It is replayed from
 // its fence, and every caption is the simulator's.
 import type { JSX } from "preact";
-import { useLayoutEffect, useMemo, useState } from "preact/hooks";
+import { useLayoutEffect, useMemo } from "preact/hooks";
 import type { Lab } from "#simulator/lab-kit/lab";
 import { describeState } from "#simulator/lab-kit/story/describe-state";
 import { rulesOffLine } from "#simulator/lab-kit/story/setup-changes";
@@ -11,7 +11,7 @@ import { type ClipPlayback, hasReached, useClipPlayback } from "../../player/cli
 import { guideLab } from "../../player/code/cast-lab";
 import { DraftedLabel } from "../../player/drafted-label";
 import { ClipView } from "../../stage/clip-view";
-import { type Handover, HandoverContext, type HandoverPort } from "../../stage/handover";
+import { HandoverContext, useHandoverPort } from "../../stage/handover";
 import { Button } from "../../ui/button";
 import { useLoaded } from "../../ui/use-loaded";
 import { answerClip, partitionCaption } from "./answer-clip";
@@ -62,25 +62,14 @@ function LoadedRun(props: Props & CaptionedRun & { readonly lab: Lab }): JSX.Ele
     const account = directed && describeState({ ...clip, cursor: clip.to }, { isAtRest: false });
     return account?.source === "generic" ? undefined : account?.headline;
   }, [clip]);
-  const [handover, setHandover] = useState<Handover>();
-  // The pane's own offer belongs to the picture that the answer covers.
-  const port = useMemo(
-    (): HandoverPort => ({
-      offer: (offered) => {
-        setHandover(offered);
-        return () => setHandover(undefined);
-      },
-      touch: (taken) => take({ ...taken, casts }),
-    }),
-    [],
-  );
+  const port = useHandoverPort((taken) => take({ ...taken, casts }));
   return (
     <figure class="answer-run">
       <figcaption>
         <span>
           <b>{caption ?? lab.title}</b> · step&nbsp;{status.state}
         </span>
-        <Button variant="link" onClick={() => handover && port.touch(handover.target())}>
+        <Button variant="link" onClick={port.takeControls}>
           Take the controls
         </Button>
       </figcaption>

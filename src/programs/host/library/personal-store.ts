@@ -67,14 +67,13 @@ export class PersonalStore {
   /** Calls `writeTo` with the file's place in the personal folder or, if that fails, in the storage. */
   write(uri: vscode.Uri, writeTo: (place: vscode.Uri) => Promise<void>): Promise<void> {
     return this.#queue.run(String(uri), async () => {
-      try {
+      const writeHome = async (): Promise<boolean> => {
         const home = await this.#preparedHome();
-        if (!home) throw vscode.FileSystemError.NoPermissions(uri);
-        await writeTo(this.#placeIn(home, uri));
-      } catch {
-        return writeTo(uri);
-      }
-      await unlessAbsent(vscode.workspace.fs.delete(uri));
+        if (home) await writeTo(this.#placeIn(home, uri));
+        return home !== undefined;
+      };
+      const isHome = await writeHome().catch(ignoring("the extension's storage takes the file instead", false));
+      await (isHome ? unlessAbsent(vscode.workspace.fs.delete(uri)) : writeTo(uri));
     });
   }
 

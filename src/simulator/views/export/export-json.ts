@@ -10,8 +10,7 @@ import type { RunVerdict } from "../verdicts";
 /** `run` identifies how to reproduce the run, and `verdicts` are its final ones. Steps are numbered from 1. */
 export function traceJson(trace: RunTrace, presenter: Presenter, run: object, verdicts: readonly RunVerdict[]): string {
   const { nodes } = trace.model;
-  const events = trace.events.map((event) => eventData(event, trace, presenter));
-  const head = {
+  const data = {
     format: "idsrg-trace",
     version: 1,
     run,
@@ -22,9 +21,9 @@ export function traceJson(trace: RunTrace, presenter: Presenter, run: object, ve
       status,
       caveat,
     })),
+    events: trace.events.map((event) => eventData(event, trace, presenter)),
   };
-  const lines = events.map((event) => `    ${JSON.stringify(event)}`).join(",\n");
-  return `${JSON.stringify(head, null, 2).replace(/\n\}$/, "")},\n  "events": [\n${lines}\n  ]\n}\n`;
+  return `${JSON.stringify(data, null, 2)}\n`;
 }
 
 function eventData(event: TraceEvent, { model, worlds }: RunTrace, presenter: Presenter): object {

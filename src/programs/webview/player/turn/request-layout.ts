@@ -111,10 +111,15 @@ function withOffers(group: RequestGroup, { name, offers }: Pick<Owner, "name" | 
   };
   // A request that was in the menu stays there, or a second click on a button would make it.
   const isNew = ({ text }: Offer): boolean => !group.menu.some((one) => one.text === text);
-  const menu = offers
-    .filter((offer) => offer.move && !replace(offer, ({ text }) => text === offer.text))
-    .filter((offer) => !(isNew(offer) && replace(offer, (slot) => verbOf(slot) === verbOf(offer))))
-    .filter((offer) => !(isNew(offer) && (append(offer) || replace(offer, () => true))));
+  // Every offer gets its turn at a better place before any offer takes a worse one.
+  const placements = [
+    (offer: Offer) => replace(offer, ({ text }) => text === offer.text),
+    (offer: Offer) => isNew(offer) && replace(offer, (slot) => verbOf(slot) === verbOf(offer)),
+    (offer: Offer) => isNew(offer) && (append(offer) || replace(offer, () => true)),
+  ];
+  const unplaced = new Set(offers.filter(({ move }) => move));
+  for (const place of placements) for (const offer of unplaced) if (place(offer)) unplaced.delete(offer);
+  const menu = [...unplaced];
   // A new menu's button may take its room from the last slot.
   const last = slots.at(-1);
   const shortfall = menu.length > 0 ? totalOf(slots) + MENU_WIDTH - group.room : 0;

@@ -2,7 +2,7 @@
 // trace events are reconstructed on demand.
 import { bisect } from "#base/binary-search";
 import { NumberColumn, ValueColumn } from "./columns";
-import type { WorldDraft, TransitionObserver } from "./draft";
+import type { MutableWorld, TransitionObserver } from "./mutable-world";
 import type { Step } from "./model";
 import { actionForOrderKey, type PendingEvent } from "./pending-event";
 import type { NetAction, Packet } from "./world";
@@ -44,11 +44,11 @@ export class RunLog<S, M, I> implements TransitionObserver {
   }
 
   /** Records events that were pending before the first step. */
-  recordInitialEvents(draft: WorldDraft<S, M>): void {
+  recordInitialEvents(mutable: MutableWorld<S, M>): void {
     this.length = -1;
-    for (const packet of draft.pendingPackets()) this.sent(packet);
+    for (const packet of mutable.pendingPackets()) this.sent(packet);
     this.length = 0;
-    for (const timer of draft.pendingTimers()) this.armed(timer);
+    for (const timer of mutable.pendingTimers()) this.armed(timer);
   }
 
   sent({ order, from, to, content }: PendingEvent): void {

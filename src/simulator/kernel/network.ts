@@ -4,7 +4,7 @@ import type { Assumption } from "./assumptions";
 import { chooseFirst } from "./choice-source";
 import type { TraceEvent } from "./trace";
 import { type ClientEvent, historyEvents, emptyHistory } from "./client-history";
-import { WorldDraft } from "./draft";
+import { MutableWorld } from "./mutable-world";
 import type { Explanation } from "./phrase";
 import type { Model, Choose, Property } from "./model";
 import { NodeIndex } from "./node-index";
@@ -222,10 +222,10 @@ export function networkModel<S, M, I>(options: NetworkOptions<S, M, I>): Network
   const budget: FaultBudget = { ...zeroFaultBudget, ...options.budget };
   const nodeIndex = new NodeIndex(nodes);
   const apply: NetworkModel<S, M, I>["apply"] = (world, action, pick, now) => {
-    const draft = new WorldDraft<S, M>(nodeIndex, budget).load(world);
+    const mutable = new MutableWorld<S, M>(nodeIndex, budget).load(world);
     const context = { protocol, nodeIndex, channels, lastingCuts, pick, now };
-    const { node, packet, reaction } = applyAction(context, draft, action);
-    const after = draft.world();
+    const { node, packet, reaction } = applyAction(context, mutable, action);
+    const after = mutable.world();
     return {
       world: after,
       node: node === undefined ? undefined : nodes[node],
@@ -258,16 +258,16 @@ export function networkModel<S, M, I>(options: NetworkOptions<S, M, I>): Network
 
 function initialWorld<S, M, I>(protocol: Protocol<S, M, I>, nodeIndex: NodeIndex, budget: FaultBudget): World<S, M> {
   const { nodes } = nodeIndex;
-  const draft = new WorldDraft<S, M>(nodeIndex, budget);
+  const mutable = new MutableWorld<S, M>(nodeIndex, budget);
   nodes.forEach((id, index) => {
-    draft.states[index] = protocol.init(id, nodes);
-    draft.up[index] = true;
+    mutable.states[index] = protocol.init(id, nodes);
+    mutable.up[index] = true;
   });
   // The initial state cannot depend on the seed, so a random choice in a "start" handler takes the first option.
   const context: TransitionContext<S, M, I> = { protocol, nodeIndex, channels: "any", pick: chooseFirst, now: 0 };
   for (const index of nodes.keys())
-    applyHandlerResult(draft, index, runHandler(context, draft, index, { type: "start", initial: true }), index);
-  return draft.world();
+    applyHandlerResult(mutable, index, runHandler(context, mutable, index, { type: "start", initial: true }), index);
+  return mutable.world();
 }
 
 /**

@@ -73,7 +73,7 @@ export class Recording<S = unknown, M = unknown, I = unknown> {
   }
   /** The client history so far. This is cheap, because no world is built. */
   get history(): ClientHistory {
-    return this.#simulator.draft.history;
+    return this.#simulator.mutable.history;
   }
   /** The world after the last step. */
   get last(): World<S, M> {
@@ -162,7 +162,7 @@ export class Recording<S = unknown, M = unknown, I = unknown> {
     const replayer = (this.#replayer ??= new Simulator(this.model, this.timing, this.seed));
     while (this.#worlds.length <= this.length) {
       if (this.#worlds.length > 0) replayer.take(this.#log.step(replayer.steps), this.#log.reactionAt(replayer.steps));
-      this.#worlds.push(replayer.draft.world());
+      this.#worlds.push(replayer.mutable.world());
       this.#schedules.push(replayer.scheduleState());
     }
   }

@@ -3,7 +3,7 @@
 //
 // Time is kept out of the state, so that states that differ only in time are equal, and the checker visits them once.
 import { type Clock, withClockRate, initialClock, readClock, skewClock } from "./clocks";
-import type { WorldDraft, TransitionObserver } from "./draft";
+import type { MutableWorld, TransitionObserver } from "./mutable-world";
 import { EventQueue } from "./event-queue";
 import { type TimerDuration, sampleTimerDuration } from "./duration";
 import { sampleLatency } from "./latency";
@@ -26,7 +26,7 @@ export class EventSchedule implements TransitionObserver {
   /** True while every clock is exact, so that a reading is just the time. */
   #clocksAreExact = true;
   #seed = 0;
-  #draft: WorldDraft<unknown, unknown> | undefined;
+  #mutable: MutableWorld<unknown, unknown> | undefined;
   /** The latency, if it is constant. */
   readonly #constantLatency: number | undefined;
 
@@ -38,17 +38,17 @@ export class EventSchedule implements TransitionObserver {
     this.#constantLatency = timing.latency.kind === "constant" ? timing.latency.each : undefined;
   }
 
-  /** Starts at time 0, scheduling what is already pending in the draft. */
-  start(seed: number, draft: WorldDraft<unknown, unknown>): void {
-    this.#draft = draft;
+  /** Starts at time 0, scheduling what is already pending in the mutable world. */
+  start(seed: number, mutable: MutableWorld<unknown, unknown>): void {
+    this.#mutable = mutable;
     this.#seed = seed;
     this.now = this.at = 0;
     this.#queue.clear();
     this.#blocked = [];
     this.#clocksAreExact = this.timing.clocks === undefined;
     this.clocks = this.nodes.map((_, index) => initialClock(this.timing.clocks, seed, index));
-    for (const packet of draft.pendingPackets()) this.sent(packet);
-    for (const timer of draft.pendingTimers()) this.armed(timer);
+    for (const packet of mutable.pendingPackets()) this.sent(packet);
+    for (const timer of mutable.pendingTimers()) this.armed(timer);
   }
 
   sent(packet: PendingEvent): void {
@@ -96,7 +96,7 @@ export class EventSchedule implements TransitionObserver {
   requeueBlocked(): void {
     for (const pending of this.#blocked.splice(0)) {
       if (pending.isPending) this.#queue.put(pending);
-      else this.#draft?.recycle(pending);
+      else this.#mutable?.recycle(pending);
     }
   }
 
@@ -116,7 +116,7 @@ export class EventSchedule implements TransitionObserver {
     const before = this.clocks[node] as Clock;
     this.clocks[node] = withClockRate(before, this.at, rate);
     this.#clocksAreExact = false;
-    for (const timer of (this.#draft as WorldDraft<unknown, unknown>).timersAt(node)) {
+    for (const timer of (this.#mutable as MutableWorld<unknown, unknown>).timersAt(node)) {
       const remaining = Math.max(timer.due - this.at, 0);
       this.#reschedule(timer, this.at + (remaining * before.rate) / rate);
     }
@@ -132,9 +132,9 @@ export class EventSchedule implements TransitionObserver {
   }
 
   #canHappen(pending: PendingEvent): boolean {
-    const draft = this.#draft as WorldDraft<unknown, unknown>;
+    const mutable = this.#mutable as MutableWorld<unknown, unknown>;
     return (
-      pending.isPending && (pending.isTimer ? !draft.paused[pending.to] : canDeliver(this.channels, draft, pending))
+      pending.isPending && (pending.isTimer ? !mutable.paused[pending.to] : canDeliver(this.channels, mutable, pending))
     );
   }
 
@@ -144,7 +144,7 @@ export class EventSchedule implements TransitionObserver {
     while (pending !== undefined && !this.#canHappen(pending)) {
       this.#queue.removeFirst(pending);
       if (pending.isPending) this.#blocked.push(pending);
-      else this.#draft?.recycle(pending);
+      else this.#mutable?.recycle(pending);
       pending = this.#queue.first();
     }
     return pending;
@@ -158,7 +158,7 @@ export class EventSchedule implements TransitionObserver {
 
   /** Gives an event a new due time. A queued event must not change, so a copy is queued instead. */
   #reschedule(pending: PendingEvent, due: number): void {
-    const copy = (this.#draft as WorldDraft<unknown, unknown>).replaceWithCopy(pending);
+    const copy = (this.#mutable as MutableWorld<unknown, unknown>).replaceWithCopy(pending);
     copy.due = due;
     this.#queue.put(copy);
   }

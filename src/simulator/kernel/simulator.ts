@@ -2,7 +2,7 @@
 // use it directly, and `Recording` adds a log; both take the same steps.
 import { deepEqual } from "./canonical";
 import { type Clock, clockFaultActions, isClockFault } from "./clocks";
-import { WorldDraft } from "./draft";
+import { MutableWorld } from "./mutable-world";
 import type { RunLog, NetStep } from "./log";
 import type { NetworkModel } from "./network";
 import { actionForOrderKey, type PendingEvent } from "./pending-event";
@@ -27,7 +27,7 @@ const faultKinds = [
 ] as const satisfies readonly (keyof FaultRates)[];
 
 export class Simulator<S, M, I> {
-  readonly draft: WorldDraft<S, M>;
+  readonly mutable: MutableWorld<S, M>;
   readonly schedule: EventSchedule;
   steps = 0;
   seed = 0;
@@ -54,7 +54,7 @@ export class Simulator<S, M, I> {
   ) {
     const { nodes, nodeIndex, protocol, channels, lastingCuts, init } = model;
     this.schedule = new EventSchedule(timing, nodes, channels);
-    this.draft = new WorldDraft<S, M>(nodeIndex, init.budget, this.schedule, log);
+    this.mutable = new MutableWorld<S, M>(nodeIndex, init.budget, this.schedule, log);
     const { schedule } = this;
     this.#context = { protocol, nodeIndex, channels, lastingCuts, pick: this.#choices.pick, now: 0, schedule };
     this.#injectsFaults = faultKinds.some((kind) => timing.faults[kind] > 0);
@@ -67,9 +67,9 @@ export class Simulator<S, M, I> {
     this.steps = 0;
     this.#otherStep = undefined;
     this.#setPlan(this.timing.plan);
-    this.draft.load(this.model.init);
-    this.schedule.start(seed, this.draft);
-    this.log?.recordInitialEvents(this.draft);
+    this.mutable.load(this.model.init);
+    this.schedule.start(seed, this.mutable);
+    this.log?.recordInitialEvents(this.mutable);
     return this;
   }
 
@@ -111,17 +111,17 @@ export class Simulator<S, M, I> {
    */
   take({ action, at, picks: recorded }: NetStep<I>, cached?: HandlerResult<S, M>): void {
     const {
-      draft,
+      mutable,
       schedule,
       model: { channels },
     } = this;
     schedule.at = at;
     this.#choices.beginStep(recorded);
     this.#context.now = schedule.clockReading(this.#actingNode(action), at);
-    const { reaction, isAnnotated = false, packet } = applyAction(this.#context, draft, action, cached);
-    if (action.type === "delay") schedule.delay(draft.pendingPacket(action.packet), action.by);
-    else if (action.type === "skew") schedule.skew(draft.nodeIndex.of(action.node), action.by);
-    else if (action.type === "drift") schedule.drift(draft.nodeIndex.of(action.node), action.rate);
+    const { reaction, isAnnotated = false, packet } = applyAction(this.#context, mutable, action, cached);
+    if (action.type === "delay") schedule.delay(mutable.pendingPacket(action.packet), action.by);
+    else if (action.type === "skew") schedule.skew(mutable.nodeIndex.of(action.node), action.by);
+    else if (action.type === "drift") schedule.drift(mutable.nodeIndex.of(action.node), action.rate);
     if (action.type === "restart" || action.type === "resume" || action.type === "heal" || channels !== "any")
       schedule.requeueBlocked();
     schedule.now = Math.max(schedule.now, at);
@@ -139,7 +139,7 @@ export class Simulator<S, M, I> {
     const { now, clocks } = this.schedule;
     if (nodes.some((id, index) => this.#clocksByNode[id] !== clocks[index]))
       this.#clocksByNode = Object.fromEntries(nodes.map((id, index) => [id, clocks[index] as Clock]));
-    return new ScheduleSnapshot(now, this.#plan, this.#clocksByNode, this.draft.pendingEvents);
+    return new ScheduleSnapshot(now, this.#plan, this.#clocksByNode, this.mutable.pendingEvents);
   }
 
   /** Selects the next step. Returns it if it is a delivery or a timeout; any other step is left in `#otherStep`. */
@@ -152,7 +152,7 @@ export class Simulator<S, M, I> {
   /** Resumes a paused node once nothing else can happen, so that no pause lasts for ever. */
   #findResumption(): NetStep<I> | undefined {
     if (this.timing.lastingPauses) return undefined;
-    const node = this.model.nodes.find((_, index) => this.draft.paused[index]);
+    const node = this.model.nodes.find((_, index) => this.mutable.paused[index]);
     return node === undefined ? undefined : { action: { type: "resume", node }, at: this.schedule.now };
   }
 
@@ -180,17 +180,17 @@ export class Simulator<S, M, I> {
    * live in functions of their own, here and in its callees, so that the JIT can inline the rest.
    */
   #takeEventStep(pending: PendingEvent): void {
-    const { draft, schedule } = this;
+    const { mutable, schedule } = this;
     const context = this.#context;
     const at = schedule.beginStep(pending);
     this.#choices.beginStep();
     context.now = schedule.clockReading(pending.to, at);
-    const reaction = handlePendingEvent(context, draft, pending);
+    const reaction = handlePendingEvent(context, mutable, pending);
     schedule.endStep(pending);
-    const isAnnotated = commitPendingEvent(draft, pending, reaction);
+    const isAnnotated = commitPendingEvent(mutable, pending, reaction);
     if (!this.#isEventDriven) this.#removeFulfilled(actionForOrderKey(pending.order), at);
     this.log?.appendEventStep(pending.order, at, this.#choices.picks, reaction, isAnnotated);
-    draft.recycle(pending);
+    mutable.recycle(pending);
     this.steps++;
   }
 
@@ -205,7 +205,7 @@ export class Simulator<S, M, I> {
       const candidates =
         kind === "skew" || kind === "drift"
           ? this.#clockFaults(kind)
-          : this.model.enabled(this.draft.world()).filter(({ type }) => type === kind);
+          : this.model.enabled(this.mutable.world()).filter(({ type }) => type === kind);
       const action = candidates[uniformIndex(keyedRandom(seed, randomPurpose.which, steps, order), candidates.length)];
       if (action) return { action, at: this.schedule.now };
     }
@@ -214,7 +214,7 @@ export class Simulator<S, M, I> {
 
   /** Returns the clock faults that the budget still allows. `Model.enabled` omits them, because a model is untimed. */
   #clockFaults(kind: "skew" | "drift"): readonly NetAction<I>[] {
-    if (this.draft.budget[kind] === 0) return [];
+    if (this.mutable.budget[kind] === 0) return [];
     const { nodes, readsClocks } = this.model;
     return nodes
       .flatMap((node, index) => clockFaultActions(node, this.schedule.clocks[index]?.rate ?? 1, readsClocks))
@@ -224,7 +224,7 @@ export class Simulator<S, M, I> {
   /** If nothing is pending and the timing allows repairs, restarts a node or heals a link instead of ending the run. */
   #findRepair(): NetStep<I> | undefined {
     const action = this.model
-      .enabled(this.draft.world())
+      .enabled(this.mutable.world())
       .find(({ type }) => (type === "restart" || type === "heal") && this.timing.faults[type] > 0);
     return action && { action, at: this.schedule.now };
   }
@@ -245,29 +245,30 @@ export class Simulator<S, M, I> {
   #resolve({ action }: PlanEntry<I>): NetAction<I> | undefined {
     if ("matching" in action) {
       const { matching, ...fault } = action;
-      const packet = this.draft.world().packets.find((candidate) => matchesPacket(matching, candidate));
-      return packet && (fault.type === "delay" || this.draft.budget[fault.type] > 0)
+      const packet = this.mutable.world().packets.find((candidate) => matchesPacket(matching, candidate));
+      return packet && (fault.type === "delay" || this.mutable.budget[fault.type] > 0)
         ? { ...fault, packet: packet.id }
         : undefined;
     }
-    if ("link" in action) return this.model.enabled(this.draft.world()).find((candidate) => fulfils(candidate, action));
+    if ("link" in action)
+      return this.model.enabled(this.mutable.world()).find((candidate) => fulfils(candidate, action));
     return this.#isEnabled(action) ? action : undefined;
   }
 
   #isEnabled(action: NetAction<I>): boolean {
     if (action.type === "skew" || action.type === "drift") {
       return (
-        this.draft.nodeIndex.find(action.node) !== undefined &&
-        (!isClockFault(action) || this.draft.budget[action.type] > 0)
+        this.mutable.nodeIndex.find(action.node) !== undefined &&
+        (!isClockFault(action) || this.mutable.budget[action.type] > 0)
       );
     }
-    if (action.type === "pause") return isRunning(this.draft.world(), action.node);
+    if (action.type === "pause") return isRunning(this.mutable.world(), action.node);
     if (action.type !== "input")
-      return this.model.enabled(this.draft.world()).some((candidate) => deepEqual(candidate, action));
+      return this.model.enabled(this.mutable.world()).some((candidate) => deepEqual(candidate, action));
     // A plan may name a node that does not exist under these settings.
-    const index = this.draft.nodeIndex.find(action.node);
-    if (index === undefined || !this.draft.up[index] || this.draft.paused[index]) return false;
-    const state = this.draft.states[index] as S;
+    const index = this.mutable.nodeIndex.find(action.node);
+    if (index === undefined || !this.mutable.up[index] || this.mutable.paused[index]) return false;
+    const state = this.mutable.states[index] as S;
     const cached = this.#acceptanceCache.get(action);
     if (cached?.state === state) return cached.isAccepted;
     const isAccepted = this.model.protocol.inputs(state, action.node).some((input) => deepEqual(input, action.input));
@@ -293,9 +294,9 @@ export class Simulator<S, M, I> {
   #actingNode(action: NetAction<I>): number {
     switch (action.type) {
       case "deliver":
-        return this.draft.pendingPacket(action.packet).to;
+        return this.mutable.pendingPacket(action.packet).to;
       case "fire":
-        return this.draft.pendingTimer(action.timer).to;
+        return this.mutable.pendingTimer(action.timer).to;
       case "crash":
       case "restart":
       case "pause":
@@ -304,7 +305,7 @@ export class Simulator<S, M, I> {
       case "input":
       case "skew":
       case "drift":
-        return this.draft.nodeIndex.of(action.node);
+        return this.mutable.nodeIndex.of(action.node);
       case "drop":
       case "duplicate":
       case "delay":

@@ -56,7 +56,7 @@ class Branch {
     const init = { ...model.init, budget: extra ? { ...budget, [extra]: budget[extra] + 1 } : budget };
     this.#simulation = new Simulator({ ...model, init }, { ...timing, faults: zeroFaultRates, plan }, seed);
     for (const step of steps.slice(0, length)) this.#simulation.take(step);
-    this.world = this.#simulation.draft.world();
+    this.world = this.#simulation.mutable.world();
   }
 
   take(action: NetAction<unknown>): void {
@@ -89,7 +89,7 @@ class Branch {
   }
 
   #check(): void {
-    this.world = this.#simulation.draft.world();
+    this.world = this.#simulation.mutable.world();
     for (const property of this.#simulation.model.properties)
       if (property.kind === "always" && !property.checkHistory && !property.holds(this.world))
         this.#violated.add(property.id);

@@ -47,7 +47,7 @@ describe.each(Object.entries(hows))("simulation (%s)", (_, how) => {
         live.run(80);
         recording.run(80);
         expect(live.steps).toBe(recording.length);
-        expect(canonicalJson(live.draft.world())).toBe(canonicalJson(recording.last));
+        expect(canonicalJson(live.mutable.world())).toBe(canonicalJson(recording.last));
         expect(canonicalJson(live.scheduleState())).toBe(canonicalJson(recording.schedule));
         expect(live.scheduleState().due).toEqual(recording.schedule.due);
       }
@@ -121,12 +121,12 @@ describe("pending-event slots", () => {
     let most = 0;
     for (const step of run.steps) {
       again.take(step);
-      most = Math.max(most, again.draft.pendingPackets().length + again.draft.pendingTimers().length);
+      most = Math.max(most, again.mutable.pendingPackets().length + again.mutable.pendingTimers().length);
     }
     const live = new Simulator(endless, how, 1);
     expect(live.run(6000)).toBe(6000);
-    expect(run.last).toEqual(live.draft.world());
-    for (const { draft } of [live, again]) expect(draft.pendingEvents.length).toBeLessThan(most + 60);
+    expect(run.last).toEqual(live.mutable.world());
+    for (const { mutable } of [live, again]) expect(mutable.pendingEvents.length).toBeLessThan(most + 60);
   });
 });
 

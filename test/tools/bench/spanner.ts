@@ -21,7 +21,7 @@ function once(): string {
   const run = new Simulator(model, timing, 1);
   const steps = run.run(1_000_000);
   const { user, system } = process.cpuUsage(before);
-  const committed = run.draft.world().nodes["A15"]?.state.log.entries.filter(({ applied }) => applied).length ?? 0;
+  const committed = run.mutable.world().nodes["A15"]?.state.log.entries.filter(({ applied }) => applied).length ?? 0;
   return `${committed} committed at the last machine, ${steps} steps, ${((user + system) / 1e6).toFixed(2)} s of the processor`;
 }
 

@@ -1,7 +1,7 @@
 // Random runs of a network model with the checker's steps: any message may arrive next, regardless of latency. A run
 // depends only on its seed and the patterns (`pattern-guide.ts`).
 import { ChoiceSource } from "#simulator/kernel/choice-source";
-import { WorldDraft } from "#simulator/kernel/draft";
+import { MutableWorld } from "#simulator/kernel/mutable-world";
 import type { NetworkModel } from "#simulator/kernel/network";
 import type { NodeId } from "#simulator/kernel/protocol";
 import { keyedRandom, uniformIndex, randomPurpose, weightedIndex } from "#simulator/kernel/random";
@@ -21,7 +21,7 @@ export class RandomRun<S, M, I> {
   steps = 0;
   seed = 0;
   world: World<S, M>;
-  readonly #draft: WorldDraft<S, M>;
+  readonly #mutable: MutableWorld<S, M>;
   readonly #choices = new ChoiceSource(this);
   readonly #context: TransitionContext<S, M, I>;
   /** The current index into the model's `times`. */
@@ -40,7 +40,7 @@ export class RandomRun<S, M, I> {
     readonly isPhased = false,
   ) {
     const { protocol, nodeIndex, channels, lastingCuts, init, nodes } = model;
-    this.#draft = new WorldDraft<S, M>(nodeIndex, init.budget);
+    this.#mutable = new MutableWorld<S, M>(nodeIndex, init.budget);
     this.#context = { protocol, nodeIndex, channels, lastingCuts, pick: this.#choices.pick, now: 0 };
     this.#weights = sampleActionWeights(0, nodes.length);
     this.world = init;
@@ -56,7 +56,7 @@ export class RandomRun<S, M, I> {
     this.steps = 0;
     this.#requestCount = 0;
     this.#setTime(0);
-    this.world = this.#draft.load(this.model.init).world();
+    this.world = this.#mutable.load(this.model.init).world();
     this.#recordTimerWindows(0);
     this.#weights = sampleActionWeights(seed, this.model.nodes.length);
     this.#guide = this.isPhased ? new PhasedScheduler(this) : PatternGuide.forRun(this);
@@ -79,9 +79,9 @@ export class RandomRun<S, M, I> {
     const { nextTimer } = this.world;
     this.#choices.beginStep(picks);
     if (action.type === "wait") this.#setTime((this.model.times ?? []).indexOf(action.until));
-    else applyAction(this.#context, this.#draft, action);
+    else applyAction(this.#context, this.#mutable, action);
     if (action.type === "input") this.#requestCount++;
-    this.world = this.#draft.world();
+    this.world = this.#mutable.world();
     this.#recordTimerWindows(nextTimer);
     this.steps++;
   }

@@ -18,7 +18,7 @@ export interface TransitionObserver {
 /** The sender index of a timer, which has no sender. */
 const noNode = -1;
 
-export class WorldDraft<S, M> {
+export class MutableWorld<S, M> {
   readonly nodes: readonly NodeId[];
   readonly states: S[] = [];
   readonly up: boolean[] = [];
@@ -200,7 +200,7 @@ export class WorldDraft<S, M> {
     return (this.#snapshot = isUnchanged ? last : next);
   }
 
-  /** Resets the draft to a world. None of the draft's events may still be in a queue. */
+  /** Resets this to a snapshot. None of its events may still be in a queue. */
   load(world: World<S, M>): this {
     this.nodes.forEach((id, index) => {
       const nodeState = world.nodes[id];

@@ -8,8 +8,8 @@ import { isInsideFolder, listFolder, readText } from "./files";
 import {
   createFolder,
   explainingFailure,
-  isDraft,
-  removeDrafts,
+  isTempFile,
+  removeTempFiles,
   removeFile,
   replaceFiles,
   takeTurn,
@@ -44,7 +44,7 @@ export async function readManifest(out: string): Promise<Manifest | undefined> {
 const systemFile = /^(?:\.DS_Store|\.localized|\._.*|Icon\r|Thumbs\.db|desktop\.ini)$/i;
 
 export async function checkOutputFolder(out: string): Promise<void> {
-  const other = (await listFolder(out)).find((name) => !systemFile.test(name) && !isDraft(name));
+  const other = (await listFolder(out)).find((name) => !systemFile.test(name) && !isTempFile(name));
   if (other === undefined || (await readManifest(out)) !== undefined) return;
   throw new Error(
     existsSync(join(out, manifestName))
@@ -88,7 +88,7 @@ const writeManifest = (out: string, { files, texts }: Manifest): void =>
 async function prepareFolder(out: string, folder: string): Promise<void> {
   createFolder(folder);
   if (!(await isInsideFolder(out, folder))) throw new Error(`${folder} is a link to a folder outside ${out}.`);
-  removeDrafts(folder);
+  removeTempFiles(folder);
 }
 
 /** An unchanged file is not written, because a sync program would upload it again. */
@@ -101,7 +101,7 @@ async function holds(file: string, content: string | Uint8Array): Promise<boolea
 async function remove(out: string, path: string): Promise<void> {
   const file = join(out, path);
   if (!(await isInsideFolder(out, dirname(file)))) return;
-  removeDrafts(dirname(file));
+  removeTempFiles(dirname(file));
   explainingFailure(file, () => {
     removeFile(file);
     for (let folder = dirname(path); folder !== "."; folder = dirname(folder)) {

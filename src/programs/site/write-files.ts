@@ -1,6 +1,6 @@
-// Writes files for the terminal and the publisher. Each file is written as a draft beside its target, and the drafts
-// are renamed into place once all are complete, so a failure or a kill leaves every file whole, old or new. The calls
-// are synchronous, which keeps the gap between comparing a file and replacing it as short as possible.
+// Writes files for the terminal and the publisher. Each file is written as a temp file beside its target, and the temp
+// files are renamed into place once all are complete, so a failure or a kill leaves every file whole, old or new. The
+// calls are synchronous, which keeps the gap between comparing a file and replacing it as short as possible.
 import { isUtf8 } from "node:buffer";
 import * as fs from "node:fs";
 import { basename, dirname, join } from "node:path";
@@ -15,7 +15,7 @@ export interface FileEdit {
   readonly after: string;
 }
 
-interface Draft {
+interface TempFile {
   /** The file's name in messages. */
   readonly path: string;
   readonly target: string;
@@ -27,8 +27,8 @@ interface Draft {
 
 /** Applies the edits in order. Refuses them if a file has changed since it was read, or is not UTF-8. */
 export function editFiles(edits: readonly FileEdit[]): void {
-  const drafts = edits.map(({ path, before, after }) =>
-    explainingFailure(path, (): Draft => {
+  const temps = edits.map(({ path, before, after }) =>
+    explainingFailure(path, (): TempFile => {
       const check = (): Buffer | undefined => readUnchanged(path, before);
       const bytes = check();
       if (!bytes) return { path, target: path, content: after, check };
@@ -42,13 +42,13 @@ export function editFiles(edits: readonly FileEdit[]): void {
   const endTurns = (): void => turns.forEach((endTurn) => endTurn());
   try {
     // Every writer takes its turns in the same order, so that none waits for another that waits for it.
-    for (const folder of [...new Set(drafts.map(({ target }) => dirname(target)))].toSorted()) {
+    for (const folder of [...new Set(temps.map(({ target }) => dirname(target)))].toSorted()) {
       createFolder(folder);
       turns.push(takeTurn(folder));
-      removeDrafts(folder);
+      removeTempFiles(folder);
     }
-    // Once written, the drafts keep other writers out, and a run that is killed after its last rename leaves nothing.
-    commit(drafts, true, endTurns);
+    // Once written, the temp files keep other writers out, and a run killed after its last rename leaves nothing.
+    commit(temps, true, endTurns);
   } finally {
     endTurns();
   }
@@ -73,19 +73,19 @@ function readUnchanged(path: string, before: string | undefined): Buffer | undef
   return bytes;
 }
 
-/** Follows the editor's naming, so that its windows wait for this write, and never adopt an incomplete draft. */
-const draftPath = (target: string, index: number): string =>
+/** Follows the editor's naming, so that its windows wait for this write, and never adopt an incomplete temp file. */
+const tempPath = (target: string, index: number): string =>
   join(dirname(target), `.${basename(target).slice(0, 70)}.idsrg-${process.pid}-${index}-new.tmp`);
 
-/** Returns the id of the process that wrote a draft. */
+/** Returns the id of the process that wrote a temp file. */
 const writerOf = (name: string): string | undefined => /^\..+\.idsrg-(\d+)-\d+-new\.tmp$/s.exec(name)?.[1];
 
-export const isDraft = (name: string): boolean => writerOf(name) !== undefined;
+export const isTempFile = (name: string): boolean => writerOf(name) !== undefined;
 
-/** No run writes for this long, so the id in an older draft's name has passed to another process. */
+/** No run writes for this long, so the id in an older temp file's name has passed to another process. */
 const abandonedMs = 300_000;
 
-/** Whether a draft belongs to another process that is still writing. */
+/** Whether a temp file belongs to another process that is still writing. */
 function isInProgress(file: string): boolean {
   const writer = Number(writerOf(basename(file)));
   const mtimeMs = fs.statSync(file, { throwIfNoEntry: false })?.mtimeMs ?? 0;
@@ -98,16 +98,16 @@ function isInProgress(file: string): boolean {
   }
 }
 
-const draftsIn = (folder: string): readonly string[] =>
-  fs.readdirSync(folder).flatMap((name) => (isDraft(name) ? join(folder, name) : []));
+const tempsIn = (folder: string): readonly string[] =>
+  fs.readdirSync(folder).flatMap((name) => (isTempFile(name) ? join(folder, name) : []));
 
-/** An empty draft, which shows that this process is writing to the folder. */
-const markerIn = (folder: string): string => draftPath(join(folder, "writer"), 0);
+/** An empty temp file, which shows that this process is writing to the folder. */
+const markerIn = (folder: string): string => tempPath(join(folder, "writer"), 0);
 
-/** Removes the drafts that a killed run left in a folder. */
-export function removeDrafts(folder: string): void {
+/** Removes the temp files that a killed run left in a folder. */
+export function removeTempFiles(folder: string): void {
   explainingFailure(folder, () => {
-    for (const file of draftsIn(folder)) if (file !== markerIn(folder) && !isInProgress(file)) removeFile(file);
+    for (const file of tempsIn(folder)) if (file !== markerIn(folder) && !isInProgress(file)) removeFile(file);
   });
 }
 
@@ -124,7 +124,7 @@ export function takeTurn(folder: string): () => void {
   explainingFailure(folder, () => {
     try {
       fs.writeFileSync(marker, "");
-      while (draftsIn(folder).some(isInProgress)) {
+      while (tempsIn(folder).some(isInProgress)) {
         if (Date.now() > deadline) throw errorWithRemedy("Another run is writing there. Try again when it has ended.");
         removeFile(marker);
         sleep(20 + Math.random() * 100);
@@ -156,25 +156,25 @@ function retryWhileInUse(step: () => void): void {
 /** Does nothing if the file does not exist. */
 export const removeFile = (file: string): void => retryWhileInUse(() => fs.rmSync(file, { force: true }));
 
-function commit(drafts: readonly Draft[], flush: boolean, onDrafted?: () => void): void {
-  const pending = new Map<Draft, string>();
+function commit(temps: readonly TempFile[], flush: boolean, onWritten?: () => void): void {
+  const pending = new Map<TempFile, string>();
   try {
-    for (const draft of drafts)
-      explainingFailure(draft.path, () => {
-        const file = draftPath(draft.target, pending.size);
-        pending.set(draft, file);
-        fs.writeFileSync(file, draft.content, { flag: "wx", mode: draft.mode, flush });
-        if (draft.mode !== undefined) fs.chmodSync(file, draft.mode);
+    for (const temp of temps)
+      explainingFailure(temp.path, () => {
+        const file = tempPath(temp.target, pending.size);
+        pending.set(temp, file);
+        fs.writeFileSync(file, temp.content, { flag: "wx", mode: temp.mode, flush });
+        if (temp.mode !== undefined) fs.chmodSync(file, temp.mode);
       });
-    onDrafted?.();
-    for (const { path, check } of drafts) if (check) explainingFailure(path, check);
-    for (const [draft, file] of pending)
-      explainingFailure(draft.path, () => {
+    onWritten?.();
+    for (const { path, check } of temps) if (check) explainingFailure(path, check);
+    for (const [temp, file] of pending)
+      explainingFailure(temp.path, () => {
         retryWhileInUse(() => {
-          draft.check?.();
-          fs.renameSync(file, draft.target);
+          temp.check?.();
+          fs.renameSync(file, temp.target);
         });
-        pending.delete(draft);
+        pending.delete(temp);
       });
   } finally {
     for (const file of pending.values()) if (fs.existsSync(file)) removeFile(file);

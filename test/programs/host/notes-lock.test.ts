@@ -6,7 +6,7 @@ import {
   replaceIfUnchanged,
   replaceWhole,
   type SharedFile,
-  withDraftsAdopted,
+  withTempFilesAdopted,
 } from "#programs/host/platform/atomic-write";
 import { describeSaveError } from "#base/save-error";
 import { allEndings, type Scenario } from "./interleavings";
@@ -58,7 +58,7 @@ describe.each([
 
   it("listing a folder restores a file whose writer stopped between deleting it and renaming its draft", async () => {
     const list = async (file: SharedFile): Promise<unknown> => {
-      const names = await withDraftsAdopted(await file.folder.list(), (name) => ({ ...file, name }));
+      const names = await withTempFilesAdopted(await file.folder.list(), (name) => ({ ...file, name }));
       return [names.includes(file.name), await file.folder.list()];
     };
     expect(await outcomes({ writesInPlace, files: { ".notes.md.x.tmp": ["OA", 0] }, windows: [list] })).toEqual([

@@ -4,7 +4,7 @@ import * as vscode from "vscode";
 import { detailsFile, ignoredFolders, isMembersOnly, membersOnlyFolder } from "#reading/publishing/audience";
 import { getOrInsert } from "#base/maps";
 import { isExercise } from "#simulations/exercises";
-import { withDraftsAdopted } from "../platform/atomic-write";
+import { withTempFilesAdopted } from "../platform/atomic-write";
 import { sharedFileAt } from "../platform/editor-file";
 import { listEntries, listFolder, readText } from "../platform/files";
 import { reportEncoding } from "../platform/report-encoding";
@@ -426,5 +426,5 @@ async function seasonFoldersIn(projects: readonly vscode.Uri[]): Promise<readonl
 
 /** Restores any file whose save was cut short, as one can be when the window reloads during a meeting. */
 async function listFiles(folder: vscode.Uri): Promise<readonly string[]> {
-  return withDraftsAdopted(await listFolder(folder), (name) => sharedFileAt(vscode.Uri.joinPath(folder, name)));
+  return withTempFilesAdopted(await listFolder(folder), (name) => sharedFileAt(vscode.Uri.joinPath(folder, name)));
 }

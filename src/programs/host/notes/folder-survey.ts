@@ -10,7 +10,7 @@ import { anchoredNoteIds, parseAnchorsFile } from "#reading/notes/anchors-file";
 import { type FileId, fileIdIn, parseFileId } from "#reading/notes/file-identity";
 import { mayHaveNotes, noteBlocks, parseNotesFile } from "#reading/notes/notes-file";
 import { markdownFor, type NoteFiles, noteFilesFor } from "../library/note-locations";
-import { draftTarget } from "../platform/atomic-write";
+import { targetOfTemp } from "../platform/atomic-write";
 import { familyOf, type FileCache } from "../platform/file-cache";
 import { baseName, contains, filesUnder, isVisibleFolder, parentOf, readText } from "../platform/files";
 import { ignoring } from "#programs/wire/failures";
@@ -201,7 +201,7 @@ export class FolderSurvey {
     const isOurs = (uri: vscode.Uri): boolean => isAnchors({ uri }) || listed.has(String(noteFilesFor(uri).anchors));
     const read = async (uri: vscode.Uri): Promise<string> => {
       const { files } = this.#options;
-      // One that cannot be read may exist only as a draft, which the cache adopts.
+      // One that cannot be read may exist only as a temp file, which the cache adopts.
       const text = isOurs(uri)
         ? undefined
         : await readText(uri).catch(ignoring("an unreadable file holds no notes to list"));
@@ -227,10 +227,10 @@ export class FolderSurvey {
     return isVisibleFolder(folder) && this.#options.isSearched(folder);
   }
 
-  /** Returns the Markdown and anchors files. One counts even if a crash has left only its draft. */
+  /** Returns the Markdown and anchors files. One counts even if a crash has left only its temp file. */
   async #list(): Promise<readonly vscode.Uri[]> {
     return (await filesUnder(this.#root, (folder) => this.#isEntered(folder))).flatMap((file) => {
-      const target = draftTarget(baseName(file));
+      const target = targetOfTemp(baseName(file));
       if (!isSurveyed(target ?? baseName(file))) return [];
       return target === undefined ? file : vscode.Uri.joinPath(file, "..", target);
     });

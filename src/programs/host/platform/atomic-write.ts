@@ -1,8 +1,8 @@
-// Replaces a file without ever removing it, by writing a temporary file (the draft) beside it and renaming that over
-// it. Where no rename can do that, the file is written in place. The draft also serves as a lock between windows: each
-// writer creates its own and backs off if it sees another, so at most one is between comparing the file and replacing
-// it. Releases up to 0.13 deleted the file first, so readers wait for a missing file that has a draft, and adopt the
-// draft if its writer crashed.
+// Replaces a file without ever removing it, by writing a temporary file beside it and renaming that over it. Where no
+// rename can do that, the file is written in place. The temp file also serves as a lock between windows: each writer
+// creates its own and backs off if it sees another, so at most one is between comparing the file and replacing it.
+// Releases up to 0.13 deleted the file first, so readers wait for a missing file that has a temp file, and adopt the
+// temp file if its writer crashed.
 import { decodeText } from "#reading/decode-text";
 import { ignoring } from "#programs/wire/failures";
 import { errorWithRemedy, retryWaitMs } from "#base/save-error";
@@ -10,7 +10,7 @@ import { errorWithRemedy, retryWaitMs } from "#base/save-error";
 /** The operations on one folder. Each takes the name of a file in it. */
 export interface Folder {
   create(): Promise<void>;
-  /** Empty if the folder does not exist. Rejects on other errors, since an empty listing would hide a draft. */
+  /** Empty if the folder does not exist. Rejects on other errors, since an empty listing would hide a temp file. */
   list(): Promise<readonly string[]>;
   /** Undefined if the file does not exist. */
   read(name: string): Promise<Uint8Array | undefined>;
@@ -35,7 +35,7 @@ export interface SharedFile {
 
 const waitsMax = 40;
 const waitMs = 25;
-/** A draft older than this was left by a window that crashed, and no longer blocks other writers. */
+/** A temp file older than this was left by a window that crashed, and no longer blocks other writers. */
 const abandonedMs = 10_000;
 const byteOrderMark = "\uFEFF";
 
@@ -45,32 +45,32 @@ export async function readWhenStable(file: SharedFile): Promise<string> {
   for (let wait = 0; wait < waitsMax; wait++) {
     const text = await readNow(file);
     if (text !== undefined) return text;
-    // Use a single listing to confirm that both the file and its draft are absent. With two separate reads, another
+    // Use a single listing to confirm that both the file and its temp file are absent. With two separate reads, another
     // write could delete the file in between.
     const names = await folder.list();
     if (names.includes(name)) continue;
-    if (!draftsAmong(names, file).some(isReplacement)) return (await readNow(file)) ?? "";
+    if (!tempsAmong(names, file).some(isReplacement)) return (await readNow(file)) ?? "";
     await file.sleep(waitMs);
   }
-  // Any older draft was left by an earlier crash, and lacks what has been written since.
-  const [newest] = (await statDrafts(file))
-    .filter((draft) => isReplacement(draft.name))
+  // Any older temp file was left by an earlier crash, and lacks what has been written since.
+  const [newest] = (await statTemps(file))
+    .filter((temp) => isReplacement(temp.name))
     .toSorted((a, b) => b.mtime - a.mtime);
   try {
     if (newest) await folder.rename(newest.name, name);
   } catch (error) {
-    // Another reader may have adopted a draft first.
+    // Another reader may have adopted a temp file first.
     if ((await folder.stat(name)) === undefined) throw error;
   }
   return (await readNow(file)) ?? "";
 }
 
-/** Completes a folder's listing with the files that exist only as a draft, after waiting for or adopting that draft. */
-export async function withDraftsAdopted(
+/** Completes a folder's listing with the files that exist only as a temp file, after waiting for or adopting it. */
+export async function withTempFilesAdopted(
   names: readonly string[],
   fileNamed: (name: string) => SharedFile,
 ): Promise<readonly string[]> {
-  const missing = [...new Set(names.flatMap((name) => draftTarget(name) ?? []))].filter(
+  const missing = [...new Set(names.flatMap((name) => targetOfTemp(name) ?? []))].filter(
     (name) => !names.includes(name),
   );
   // A file that cannot be restored is reported when it is next read.
@@ -82,16 +82,16 @@ export async function withDraftsAdopted(
 export async function replaceIfUnchanged(file: SharedFile, before: string, after: string): Promise<boolean> {
   const { folder, name } = file;
   await folder.create();
-  const draft = newDraft(file, before === "");
-  return withDraft(file, draft, async () => {
+  const temp = newTemp(file, before === "");
+  return withTemp(file, temp, async () => {
     const mark = (await readStrictly(file)).startsWith(byteOrderMark) ? byteOrderMark : "";
     const bytes = encode(mark + after);
-    await folder.write(draft, bytes, name);
-    const isUnchanged = !(await hasRival(file, draft)) && ((await readNow(file)) ?? "") === before;
+    await folder.write(temp, bytes, name);
+    const isUnchanged = !(await hasRival(file, temp)) && ((await readNow(file)) ?? "") === before;
     if (!isUnchanged) return false;
     // A rename would replace a link itself, and the API cannot resolve a link's target.
-    if ((await folder.stat(name))?.isLink) return writeInPlace(file, draft, bytes);
-    return commitDraft(file, draft, bytes);
+    if ((await folder.stat(name))?.isLink) return writeInPlace(file, temp, bytes);
+    return commitTemp(file, temp, bytes);
   });
 }
 
@@ -104,26 +104,26 @@ export async function whileLocked<T>(
   before: string | undefined,
   write: () => Promise<T>,
 ): Promise<T | undefined> {
-  // A draft would recreate the folder of a missing file, which `write` may yet refuse to do.
+  // A temp file would recreate the folder of a missing file, which `write` may yet refuse to do.
   if ((await file.folder.stat(file.name)) === undefined) return write();
-  // The draft is empty, so it is named like a first draft, which no reader adopts.
-  const draft = newDraft(file, true);
+  // The temp file is empty, so it is named like a first temp file, which no reader adopts.
+  const temp = newTemp(file, true);
   try {
-    await file.folder.write(draft, new Uint8Array());
-    if (await hasRival(file, draft)) return undefined;
+    await file.folder.write(temp, new Uint8Array());
+    if (await hasRival(file, temp)) return undefined;
     return before === undefined || ((await readNow(file)) ?? "") === before ? await write() : undefined;
   } finally {
-    await file.folder.discard(draft);
+    await file.folder.discard(temp);
   }
 }
 
 /** Replaces the file whatever it contains, and takes no lock. A failed write leaves the file as it was. */
 export async function replaceWhole(file: SharedFile, bytes: Uint8Array): Promise<void> {
   const isReplaced = await retryWhileInUse(file, async () => {
-    const draft = newDraft(file, (await file.folder.stat(file.name)) === undefined);
-    return withDraft(file, draft, async () => {
-      await file.folder.write(draft, bytes, file.name);
-      return commitDraft(file, draft, bytes);
+    const temp = newTemp(file, (await file.folder.stat(file.name)) === undefined);
+    return withTemp(file, temp, async () => {
+      await file.folder.write(temp, bytes, file.name);
+      return commitTemp(file, temp, bytes);
     });
   });
   if (!isReplaced) throw errorWithRemedy("Another program has removed its folder. Try again.");
@@ -142,21 +142,21 @@ export async function retryWhileInUse<T>(file: Pick<SharedFile, "sleep">, step: 
   }
 }
 
-/** Discards the draft unless `replace` returns true, in which case it has used the draft up. */
-async function withDraft({ folder }: SharedFile, draft: string, replace: () => Promise<boolean>): Promise<boolean> {
+/** Discards the temp file unless `replace` returns true, in which case it has used the temp file up. */
+async function withTemp({ folder }: SharedFile, temp: string, replace: () => Promise<boolean>): Promise<boolean> {
   let isReplaced = false;
   try {
     return (isReplaced = await replace());
   } finally {
-    if (!isReplaced) await folder.discard(draft);
+    if (!isReplaced) await folder.discard(temp);
   }
 }
 
-/** Gives the file the draft's content, which is `bytes`. Returns false if the draft has disappeared. */
-async function commitDraft(file: SharedFile, draft: string, bytes: Uint8Array): Promise<boolean> {
+/** Gives the file the temp file's content, which is `bytes`. Returns false if the temp file has disappeared. */
+async function commitTemp(file: SharedFile, temp: string, bytes: Uint8Array): Promise<boolean> {
   const { folder, name } = file;
-  if (folder.renameOver) return folder.renameOver(draft, name);
-  return (await folder.stat(name)) ? writeInPlace(file, draft, bytes) : folder.rename(draft, name);
+  if (folder.renameOver) return folder.renameOver(temp, name);
+  return (await folder.stat(name)) ? writeInPlace(file, temp, bytes) : folder.rename(temp, name);
 }
 
 /** Rejects if the file is in another encoding than UTF-8, because rewriting it would destroy characters. */
@@ -176,28 +176,28 @@ async function readStrictly({ folder, name }: SharedFile): Promise<string> {
   }
 }
 
-async function hasRival(file: SharedFile, draft: string): Promise<boolean> {
-  const others = await statDrafts(file, draft);
+async function hasRival(file: SharedFile, temp: string): Promise<boolean> {
+  const others = await statTemps(file, temp);
   if (others.length === 0) return false;
   // Both times come from the file system, whose clock may differ from ours.
-  const own = await file.folder.stat(draft);
+  const own = await file.folder.stat(temp);
   return own === undefined || others.some(({ mtime }) => Math.abs(own.mtime - mtime) < abandonedMs);
 }
 
 /** A browser's file systems commit such a write atomically, but a disk does not. */
-async function writeInPlace({ folder, name }: SharedFile, draft: string, bytes: Uint8Array): Promise<true> {
+async function writeInPlace({ folder, name }: SharedFile, temp: string, bytes: Uint8Array): Promise<true> {
   const before = (await folder.read(name)) ?? new Uint8Array();
   try {
     await folder.write(name, bytes);
   } catch (error) {
-    // The failed write may have truncated the target. Discarding the draft first frees space on a full disk.
-    await folder.discard(draft);
+    // The failed write may have truncated the target. Discarding the temp file first frees space on a full disk.
+    await folder.discard(temp);
     await folder
       .write(name, before)
       .catch(ignoring("the failed write is the error to report, although its file could not be restored"));
     throw error;
   }
-  await folder.discard(draft);
+  await folder.discard(temp);
   return true;
 }
 
@@ -209,25 +209,25 @@ async function readNow({ folder, name }: SharedFile): Promise<string | undefined
   return bytes && decodeText(bytes);
 }
 
-async function statDrafts(file: SharedFile, except?: string): Promise<readonly { name: string; mtime: number }[]> {
-  const names = draftsAmong(await file.folder.list(), file).filter((name) => name !== except);
+async function statTemps(file: SharedFile, except?: string): Promise<readonly { name: string; mtime: number }[]> {
+  const names = tempsAmong(await file.folder.list(), file).filter((name) => name !== except);
   const stats = await Promise.all(names.map((name) => file.folder.stat(name)));
   return names.flatMap((name, at) => (stats[at] ? [{ name, mtime: stats[at].mtime }] : []));
 }
 
-/** Returns the name of the file that a draft is to replace. Undefined if `name` is not a draft's. */
-export const draftTarget = (name: string): string | undefined => /^\.(.+)\.[^.]+\.tmp$/s.exec(name)?.[1];
+/** Returns the name of the file that a temp file is to replace. Undefined if `name` is not a temp file's. */
+export const targetOfTemp = (name: string): string | undefined => /^\.(.+)\.[^.]+\.tmp$/s.exec(name)?.[1];
 
-const draftsAmong = (names: readonly string[], file: SharedFile): readonly string[] =>
-  names.filter((name) => name.startsWith(draftStart(file)) && name.endsWith(draftEnd));
+const tempsAmong = (names: readonly string[], file: SharedFile): readonly string[] =>
+  names.filter((name) => name.startsWith(tempStart(file)) && name.endsWith(tempEnd));
 
-const draftEnd = ".tmp";
-const firstDraftEnd = `-new${draftEnd}`;
+const tempEnd = ".tmp";
+const firstTempEnd = `-new${tempEnd}`;
 /**
- * A file was deleted only once its draft was complete, so a missing file's draft can be adopted. That does not hold for
- * the first draft of a new file, which may have been cut short.
+ * A file was deleted only once its temp file was complete, so a missing file's temp file can be adopted. That does not
+ * hold for the first temp file of a new file, which may have been cut short.
  */
-const isReplacement = (draft: string): boolean => !draft.endsWith(firstDraftEnd);
-const draftStart = ({ name }: Pick<SharedFile, "name">): string => `.${name}.`;
-const newDraft = (file: SharedFile, isFirst: boolean): string =>
-  `${draftStart(file)}${file.uniqueId()}${isFirst ? firstDraftEnd : draftEnd}`;
+const isReplacement = (temp: string): boolean => !temp.endsWith(firstTempEnd);
+const tempStart = ({ name }: Pick<SharedFile, "name">): string => `.${name}.`;
+const newTemp = (file: SharedFile, isFirst: boolean): string =>
+  `${tempStart(file)}${file.uniqueId()}${isFirst ? firstTempEnd : tempEnd}`;

@@ -4,7 +4,7 @@ import * as vscode from "vscode";
 import { addToGroup, getOrInsert } from "#base/maps";
 import { Queue } from "#programs/wire/queue";
 import type { Change } from "./apply-change";
-import { draftTarget, readWhenStable } from "./atomic-write";
+import { targetOfTemp, readWhenStable } from "./atomic-write";
 import { sharedFileAt } from "./editor-file";
 import { baseName, parentOf } from "./files";
 import { findDirtyDocument, SharedTextFiles } from "./shared-text-file";
@@ -206,7 +206,7 @@ const stampOf = async (uri: vscode.Uri): Promise<string> =>
     () => "",
   );
 
-/** A file counts as listed while only its draft exists, because reading it then adopts the draft. */
+/** A file counts as listed while only its temp file exists, because reading it then adopts the temp file. */
 async function listFamilies(folder: vscode.Uri): Promise<Map<string, string[]> | undefined> {
   const entries = await vscode.workspace.fs
     .readDirectory(folder)
@@ -215,7 +215,7 @@ async function listFamilies(folder: vscode.Uri): Promise<Map<string, string[]> |
     );
   if (!entries) return undefined;
   const families = new Map<string, string[]>();
-  for (const name of new Set(entries.map(([each]) => draftTarget(each) ?? each)))
+  for (const name of new Set(entries.map(([each]) => targetOfTemp(each) ?? each)))
     if (isCached(name)) addToGroup(families, familyOf(name), name);
   return families;
 }

@@ -12,14 +12,14 @@ import {
   sectionWordPattern,
 } from "#reading/papers/section-ranges";
 import { mentionedRanges } from "./books/chapter-mentions";
-import type { SessionDraft } from "./draft";
+import type { SessionBuilder } from "./builders";
 import { findYear } from "./likely-year";
 import type { PageReading } from "./page";
 import { isOptionalReadingLabel, parseKnownLabel } from "./text/labels";
 import { findLinks } from "./text/links";
 import { splitCellLines, stripMarkup, withoutBullet } from "./text/plain";
 
-export function doubtAboutDate({ when, title, texts, readings }: SessionDraft): string | undefined {
+export function doubtAboutDate({ when, title, texts, readings }: SessionBuilder): string | undefined {
   const range = [when, ...texts.map(withoutBullet).map(stripMarkup)].map(findDateRange).find(Boolean);
   if (range && [range.first, range.text].some((date) => when.includes(date)))
     return `The first day of “${range.text}” was used. Change the date if you meet on another.`;
@@ -31,7 +31,7 @@ export function doubtAboutDate({ when, title, texts, readings }: SessionDraft): 
 }
 
 /** Warns of a year that stands right beside the date, if the meeting was given another. */
-export function doubtAboutYear({ when, texts }: SessionDraft, meeting: string | undefined): string | undefined {
+export function doubtAboutYear({ when, texts }: SessionBuilder, meeting: string | undefined): string | undefined {
   if (when === "" || meeting === undefined || findYear(when) !== undefined) return undefined;
   const line = texts.map(stripMarkup).find((text) => text.includes(when)) ?? "";
   const at = line.indexOf(when);
@@ -44,9 +44,9 @@ export function doubtAboutYear({ when, texts }: SessionDraft, meeting: string | 
     : `“${year}” was not taken for the meeting’s year. Check the date.`;
 }
 
-/** Returns the doubts about those of the draft's readings that the user has not removed. */
-export function doubtsAboutReadings(draft: SessionDraft, readings: readonly PageReading[]): readonly string[] {
-  const following = draft.texts.flatMap(linesAfterOptional);
+/** Returns the doubts about those of the builder's readings that the user has not removed. */
+export function doubtsAboutReadings(builder: SessionBuilder, readings: readonly PageReading[]): readonly string[] {
+  const following = builder.texts.flatMap(linesAfterOptional);
   return readings.flatMap(({ title, link, role }) => {
     const isOn = (line: string): boolean =>
       link ? findLinks(line)[0]?.target === link : stripMarkup(line).includes(title);
@@ -54,7 +54,7 @@ export function doubtsAboutReadings(draft: SessionDraft, readings: readonly Page
       role === "related" && following.some(isOn)
         ? `“${title}” follows an optional reading, and was taken for optional too. Check whether it is.`
         : [];
-    return draft.doubtedReadings.get(link ?? title) ?? onRole;
+    return builder.doubtedReadings.get(link ?? title) ?? onRole;
   });
 }
 
@@ -71,7 +71,7 @@ function linesAfterOptional(cell: string): readonly string[] {
 const cancellation = /\b(?:cancell?ed|postponed(?! from)|called off|not held|no (?:meeting|session|book club))\b/i;
 
 /** The word may be about another day, or part of a title, so the meeting stays. */
-export function doubtAboutCancellation({ texts, isOff, title, readings }: SessionDraft): string | undefined {
+export function doubtAboutCancellation({ texts, isOff, title, readings }: SessionBuilder): string | undefined {
   if (isOff) return undefined;
   const word =
     cancellation.exec(texts.map(stripMarkup).join(" | "))?.[0] ??
@@ -88,7 +88,7 @@ const openRange = new RegExp(
 /** In "Chapter 3 - 5 Whys", the second number may start the chapter's title. After "Chapters", it does not. */
 const rangeOrTitle = /\b(?:chapter|chap|ch)\.? ?\d+(?: ?[-–—]+|,) (\d+)[ -](?!(?:and|of|from|in|by|with)\b)\p{L}+/giu;
 
-export function doubtAboutChapters({ texts, readings }: SessionDraft): string | undefined {
+export function doubtAboutChapters({ texts, readings }: SessionBuilder): string | undefined {
   const read = readings.flatMap((each) => chapterOf(each)?.ranges ?? []);
   const isRead = (number: string): boolean => read.some((range) => overlaps(range, number));
   // Beside a paper, a section is one of its own.

@@ -4,13 +4,13 @@ import { findNumericDates } from "#reading/dates/parse-date-time";
 import { cancellationReason } from "#reading/dates/no-meeting";
 import { allWordsOccurIn } from "#reading/words";
 import { referencedDataFiles } from "./data-files";
-import type { PageDraft } from "./draft";
+import type { PageBuilder } from "./builders";
 import type { GroupPage } from "./page";
 import type { FinishedSession } from "./sessions";
 import { findLinks, formatMarkdownLink } from "./text/links";
 
 /** Keeps the links outside the sessions that the season's text would otherwise lack, such as those in its heading. */
-export function preserveSeasonLinks(page: PageDraft): void {
+export function preserveSeasonLinks(page: PageBuilder): void {
   const text = [...page.text, ...page.kept, page.description].join("\n");
   const lines = page.lines.filter((_, at) => page.notes[at]?.session === undefined && !page.isVerbatim);
   for (const link of lines.flatMap(findLinks))
@@ -18,25 +18,28 @@ export function preserveSeasonLinks(page: PageDraft): void {
 }
 
 /** Keeps a day off in the season's text, where the planner and the website find it. */
-export function preserveDayOff(page: PageDraft, { draft, session }: FinishedSession): GroupPage["cancelled"][number] {
-  const lines = draft.lines.map((at) => page.line(at)).filter((line) => line.trim() !== "");
-  const summary = [draft.when, draft.title].filter((part) => part !== "").join(": ");
+export function preserveDayOff(
+  page: PageBuilder,
+  { builder, session }: FinishedSession,
+): GroupPage["cancelled"][number] {
+  const lines = builder.lines.map((at) => page.line(at)).filter((line) => line.trim() !== "");
+  const summary = [builder.when, builder.title].filter((part) => part !== "").join(": ");
   const isComplete =
     summary !== "" &&
     allWordsOccurIn(lines.join(" ").replace(/(?<!\d)\d{1,2}(?!\d)/g, ""), summary, summary.replace(/\d/g, ""));
-  const isShared = draft.isVerbatim || page.sharing(draft).length > 0;
+  const isShared = builder.isVerbatim || page.sharing(builder).length > 0;
   // Away from the other dates, nothing would show the order of "04/02/2027", or that 46436 is a date.
   const isUnclear =
-    findNumericDates(draft.when).some(({ dayFirst }) => dayFirst === undefined) || !lines.some(containsOneDate);
-  const day = (draft.isRow && isUnclear && session.meeting?.slice(0, 10)) || undefined;
-  const notice = `${day ?? draft.when}: no meeting${draft.title && ` (${draft.title})`}`;
+    findNumericDates(builder.when).some(({ dayFirst }) => dayFirst === undefined) || !lines.some(containsOneDate);
+  const day = (builder.isRow && isUnclear && session.meeting?.slice(0, 10)) || undefined;
+  const notice = `${day ?? builder.when}: no meeting${builder.title && ` (${builder.title})`}`;
   page.kept.push(...(isShared || day ? [notice] : isComplete ? [summary] : lines));
   const { meeting, when } = session;
-  return { title: cancellationReason(draft.title), meeting, when, lines: draft.lines };
+  return { title: cancellationReason(builder.title), meeting, when, lines: builder.lines };
 }
 
 /** Returns whether the file assigns or exports a list or an object, outside any code block of a page. */
-export function rejectSourceCode(page: PageDraft): boolean {
+export function rejectSourceCode(page: PageBuilder): boolean {
   const text = page.lines.join("\n");
   const declaration = /^(?:export default|(?:\w+ ){0,2}[\w.]+(?:: [^=\n]+)? ?=) ?[[{]+\s*(?:$|["']?\w+["']?:)/m;
   if (!declaration.test(text) || /^(?:##|```|~~~|\|)|<script\b/im.test(text)) return false;
@@ -45,7 +48,7 @@ export function rejectSourceCode(page: PageDraft): boolean {
   return true;
 }
 
-export function explainNoSessions(page: PageDraft, source: string): string {
+export function explainNoSessions(page: PageBuilder, source: string): string {
   if (page.failure !== undefined) return page.failure;
   const [dataFile] = referencedDataFiles(source);
   if (source.trim() === "") return "The file is empty.";

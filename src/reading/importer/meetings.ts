@@ -3,7 +3,7 @@ import { withoutRangeEnd } from "#reading/dates/dated-text";
 import { findNumericDates, parseDateTime } from "#reading/dates/parse-date-time";
 import { type ParsedMeeting, type DateContext, parseMeeting, parseMeetings } from "#reading/dates/meeting-text";
 import { parseDay } from "#reading/dates/instant";
-import type { PageDraft, SessionDraft } from "./draft";
+import type { PageBuilder, SessionBuilder } from "./builders";
 import { guessYear, findYear } from "./likely-year";
 import type { GroupPage } from "./page";
 
@@ -19,7 +19,7 @@ export interface DateOptions {
 }
 
 export interface ResolvedMeetings extends Pick<GroupPage, "year" | "guessedYear" | "dateOrder"> {
-  readonly bySession: Map<SessionDraft, ParsedMeeting>;
+  readonly bySession: Map<SessionBuilder, ParsedMeeting>;
   readonly dates: DateContext;
   /** By session index, whether its column puts the day first. */
   readonly orders?: readonly boolean[];
@@ -47,7 +47,7 @@ function inferYearFirst(texts: readonly string[]): boolean | undefined {
   return first > last * 2 ? false : (short.length > 1 && last > first * 2) || undefined;
 }
 
-export function resolveMeetings(page: PageDraft, options: DateOptions): ResolvedMeetings {
+export function resolveMeetings(page: PageBuilder, options: DateOptions): ResolvedMeetings {
   const written = page.sessions.map(({ when }) => withoutRangeEnd(when));
   const isYearFirst = inferYearFirst(written);
   const texts = isYearFirst ? written.map((text) => expandYear(text, true)) : written;
@@ -85,7 +85,10 @@ export function resolveMeetings(page: PageDraft, options: DateOptions): Resolved
 }
 
 /** Returns, for each session, whether its column puts the day first, or undefined if it shows neither order or both. */
-function columnOrdersOf(sessions: readonly SessionDraft[], texts: readonly string[]): readonly (boolean | undefined)[] {
+function columnOrdersOf(
+  sessions: readonly SessionBuilder[],
+  texts: readonly string[],
+): readonly (boolean | undefined)[] {
   const orders = texts.map((text) => findNumericDates(text)[0]?.dayFirst);
   const shown = new Map<string, Set<boolean>>();
   for (const [at, { dateColumn }] of sessions.entries())
@@ -101,7 +104,12 @@ function extentOf(meetings: readonly ParsedMeeting[]): readonly [count: number, 
   return [days.length, days.reduce((sum, each, at) => sum + Math.abs(each - (days[at - 1] ?? each)), 0)];
 }
 
-function readAll(page: PageDraft, texts: readonly string[], dayFirst: boolean, options: DateOptions): ResolvedMeetings {
+function readAll(
+  page: PageBuilder,
+  texts: readonly string[],
+  dayFirst: boolean,
+  options: DateOptions,
+): ResolvedMeetings {
   const { sessions, corrections, years, lines } = page;
   // A post's date is only a hint, because a schedule is kept up long after it was first published.
   const published = findYear(page.published.text);
@@ -116,7 +124,7 @@ function readAll(page: PageDraft, texts: readonly string[], dayFirst: boolean, o
   const guessedYear = given === undefined && options.today !== undefined ? guessYear(clues, options.today) : undefined;
   const dates = { dayFirst, year: given ?? guessedYear, place: corrections.place ?? options.place };
   const hasTerms = new Set(sessions.map(({ part }) => years[part - 1])).size > 1;
-  const bySession = new Map<SessionDraft, ParsedMeeting>();
+  const bySession = new Map<SessionBuilder, ParsedMeeting>();
   for (const part of new Set(sessions.map((session) => session.part))) {
     const indexes = sessions.flatMap((session, at) => (session.part === part ? [at] : []));
     const year = (hasTerms ? undefined : corrections.year) ?? years[part - 1] ?? dates.year;

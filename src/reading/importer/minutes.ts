@@ -12,8 +12,8 @@ export const minutesHeading = "Minutes";
 /** A few statements are as likely to be an agenda, so a page needs this many before they count as minutes. */
 const statementsMin = 2;
 
-const itemsOf = ({ draft, session }: FinishedSession): readonly string[] =>
-  draft.hasHeading ? session.groups.flatMap(({ points }) => points.map(({ text }) => text)) : [];
+const itemsOf = ({ builder, session }: FinishedSession): readonly string[] =>
+  builder.hasHeading ? session.groups.flatMap(({ points }) => points.map(({ text }) => text)) : [];
 const isStatement = (text: string): boolean => !text.includes("?");
 const hasList = (lines: readonly string[]): boolean => lines.some((line) => bulletPattern.test(line));
 
@@ -28,19 +28,19 @@ export function inferListKind(held: readonly FinishedSession[], corrections: Cor
 /** Moves the lists into the minutes, except in any final sessions that only ask questions and so are still to come. */
 export function withListsAsMinutes(held: readonly FinishedSession[]): readonly PageSession[] {
   const last = held.findLastIndex((each) => itemsOf(each).some(isStatement));
-  return held.map(({ draft, session }, at) => {
+  return held.map(({ builder, session }, at) => {
     const { groups, kept, record } = session;
-    if (!draft.hasHeading) return session;
+    if (!builder.hasHeading) return session;
     if (groups.length > 0) return at <= last || last < 0 ? { ...session, arePointsMinutes: true } : session;
     return hasList(kept) && record.length === 0
-      ? { ...session, record: withParagraphs(kept, draft), kept: [] }
+      ? { ...session, record: withParagraphs(kept, builder), kept: [] }
       : session;
   });
 }
 
 /** Restores the blank lines between the kept ones, wherever they were not adjacent on the page. */
-function withParagraphs(kept: readonly string[], draft: FinishedSession["draft"]): readonly string[] {
-  const lines = kept.map((text) => draft.kept.find((each) => each.text === text)?.line ?? NaN);
+function withParagraphs(kept: readonly string[], builder: FinishedSession["builder"]): readonly string[] {
+  const lines = kept.map((text) => builder.kept.find((each) => each.text === text)?.line ?? NaN);
   return kept.flatMap((text, at) => {
     const isAdjacent = at === 0 || lines[at] === (lines[at - 1] ?? NaN) + 1 || bulletPattern.test(text);
     return isAdjacent || text === "" || kept[at - 1] === "" ? text : ["", text];

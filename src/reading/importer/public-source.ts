@@ -19,7 +19,7 @@ export function publicSource(written: string, file: string): PublicSource {
   const lines = splitIntoLines(written);
   const count = (some: readonly string[]): number => some.filter((line) => line.trim() !== "").length;
   // In Jekyll's themes, "share: false" only hides the buttons for social media.
-  const isPrivate = isPrivateFile(written.replace(/^(?:share|draft|published):.*/gm, ""));
+  const isPrivate = isPrivateFile(written.replace(/^(?:share|builder|published):.*/gm, ""));
   if (!isPrivate && !hasPrivateTag(written) && !/%%|<!--/.test(written)) return { text: written, privateLines: 0 };
   const json = withoutPrivateElements(written);
   if (json) return json;

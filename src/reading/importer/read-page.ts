@@ -2,7 +2,7 @@
 import { explainNoSessions, preserveDayOff, preserveSeasonLinks, rejectSourceCode } from "./leftovers";
 import type { ParsedMeeting } from "#reading/dates/meeting-text";
 import { type Corrections, noCorrections } from "./corrections";
-import { PageDraft } from "./draft";
+import { PageBuilder } from "./builders";
 import { supersedes } from "./compat/corrections";
 import { readBibliography } from "./formats/bibliography";
 import { addScheduleSession, readScheduleJson } from "./formats/schedule-json";
@@ -34,7 +34,7 @@ export interface ReadPageOptions extends DateOptions {
 /** `name` is the file's name without its extension. It titles the season if the page does not. */
 export function readGroupPage(source: string, name: string, options: ReadPageOptions = {}): GroupPage {
   const corrections = options.corrections ?? noCorrections;
-  const page = draftWithinLimits(source, corrections);
+  const page = builderWithinLimits(source, corrections);
   for (const { line, session } of corrections.added?.slice(0, sessionsMax - page.sessions.length) ?? [])
     addScheduleSession(page, session, 0, 0).key = line;
   const book = readChapters(page);
@@ -45,16 +45,16 @@ export function readGroupPage(source: string, name: string, options: ReadPageOpt
   const remaining = all.filter((each) => !isRemoved(each));
   const present = remaining.filter(
     (each) =>
-      each.draft.key === undefined ||
-      !remaining.some((other) => other.draft.key === undefined && supersedes(other, each)),
+      each.builder.key === undefined ||
+      !remaining.some((other) => other.builder.key === undefined && supersedes(other, each)),
   );
-  const on = present.filter(({ draft }) => !draft.isOff);
-  const off = present.filter(({ draft }) => draft.isOff);
+  const on = present.filter(({ builder }) => !builder.isOff);
+  const off = present.filter(({ builder }) => builder.isOff);
   const held = numberSessions(page, on);
   const cancelled = off.map((day) => preserveDayOff(page, day));
   preserveSeasonLinks(page);
   const { bySession, dates, orders: _, ...yearsAndOrder } = meetings;
-  const parsed = held.map(({ draft }) => bySession.get(draft));
+  const parsed = held.map(({ builder }) => bySession.get(builder));
   const lists = inferListKind(held, corrections);
   return {
     text: source,
@@ -72,23 +72,23 @@ export function readGroupPage(source: string, name: string, options: ReadPageOpt
   };
 }
 
-/** Returns an empty draft, with the reason, for input that is too large. */
-function draftWithinLimits(source: string, corrections: Corrections): PageDraft {
+/** Returns an empty builder, with the reason, for input that is too large. */
+function builderWithinLimits(source: string, corrections: Corrections): PageBuilder {
   try {
-    if (source.startsWith("%PDF-") || source.includes("\0\0")) return draftOf([], corrections);
+    if (source.startsWith("%PDF-") || source.includes("\0\0")) return builderOf([], corrections);
     if (source.length > bytesMax) throw new LimitError(fileTooLarge);
     // Thousands of spaces in a row would make the patterns backtrack for minutes.
-    return draftOf(source.replace(/^\uFEFF|(?<=[^\S\r\n])[^\S\r\n]{999,}/g, "").split(/\r\n?|\n/), corrections);
+    return builderOf(source.replace(/^\uFEFF|(?<=[^\S\r\n])[^\S\r\n]{999,}/g, "").split(/\r\n?|\n/), corrections);
   } catch (error) {
     if (!(error instanceof LimitError)) throw error;
-    return Object.assign(new PageDraft([], [], corrections), { failure: error.message });
+    return Object.assign(new PageBuilder([], [], corrections), { failure: error.message });
   }
 }
 
 /** Tries the data formats first, then Markdown and HTML, and accepts a list without dates only as a last resort. */
-function draftOf(lines: readonly string[], corrections: Corrections): PageDraft {
+function builderOf(lines: readonly string[], corrections: Corrections): PageBuilder {
   const verbatim = lines.map((text, source) => ({ text, source }));
-  const raw = new PageDraft(verbatim, lines, corrections);
+  const raw = new PageBuilder(verbatim, lines, corrections);
   const front = frontMatterLength(lines);
   const readData = (allowsUndated: boolean): boolean =>
     front === 0 && (readYamlSchedule(raw, 0, lines.length, allowsUndated) || readSpreadsheet(raw, allowsUndated));
@@ -96,8 +96,8 @@ function draftOf(lines: readonly string[], corrections: Corrections): PageDraft 
   if ((front === 0 && rejectSourceCode(raw)) || readData(false)) return raw;
   const markdown = toMarkdown(lines, front);
   const isPlainList = isOnlyAList(markdown.slice(front).map(({ text }) => text));
-  const read = (layout: PageLayout, text = markdown): PageDraft => {
-    const page = Object.assign(new PageDraft(text, lines, corrections), { isProse: true, isPlainList });
+  const read = (layout: PageLayout, text = markdown): PageBuilder => {
+    const page = Object.assign(new PageBuilder(text, lines, corrections), { isProse: true, isPlainList });
     if (front === 0 || findSessionHeadings(body, true).size > 0 || !readYamlSchedule(page, 1, front - 1, false))
       readFrontMatter(page, front);
     readMarkdownPage(page, front, layout);
@@ -127,9 +127,9 @@ function draftOf(lines: readonly string[], corrections: Corrections): PageDraft 
   return undated.sessions.length === 0 && raw.tables.length > 0 ? raw : undated;
 }
 
-const countDates = ({ sessions }: PageDraft): number =>
+const countDates = ({ sessions }: PageBuilder): number =>
   sessions.filter(({ when }) => containsOneDate(withoutRangeEnd(when))).length;
-const hasMoreDates = (one: PageDraft, other: PageDraft): boolean => countDates(one) > countDates(other) * 1.5;
+const hasMoreDates = (one: PageBuilder, other: PageBuilder): boolean => countDates(one) > countDates(other) * 1.5;
 
 const hasExportedDates = (lines: readonly string[]): boolean => lines.some((line) => line.startsWith("**Date**:"));
 
@@ -137,7 +137,7 @@ const hasExportedDates = (lines: readonly string[]): boolean => lines.some((line
  * Headings can be sessions, or merely group them by week. Reads the page in each way that it allows, and prefers an
  * earlier reading unless a later one finds clearly more dates.
  */
-function bestOf(lines: readonly string[], read: (layout: PageLayout) => PageDraft): PageDraft {
+function bestOf(lines: readonly string[], read: (layout: PageLayout) => PageBuilder): PageBuilder {
   const headings = findSessionHeadings(lines, true);
   const isExported = headings.size > 0 && hasExportedDates(lines);
   const dateLines = putsChaptersFirst(lines) ? [] : [findDateLineHeadings(lines)];
@@ -152,7 +152,7 @@ function bestOf(lines: readonly string[], read: (layout: PageLayout) => PageDraf
 const genericName =
   /^(?:readme|index|page|(?:course |class )?schedule|sessions|lectures|syllabus|calendar|reading[- ]?list|(?:sheet|book) ?\d+|untitled spreadsheet)$/i;
 
-function seasonOf(page: PageDraft, name: string, meetings: readonly (ParsedMeeting | undefined)[]): PageSeason {
+function seasonOf(page: PageBuilder, name: string, meetings: readonly (ParsedMeeting | undefined)[]): PageSeason {
   const text = page.text.join("\n").replace(/^(?:[ \t]*\n)+/, "");
   const kept = page.kept.length === 0 ? "" : `## ${keptLinesHeading}\n\n${fenceKeptLines(page.kept)}`;
   const zones = new Map(meetings.flatMap((each) => each?.zones ?? []).map((zone) => [zone.name, zone]));
@@ -170,17 +170,17 @@ function seasonOf(page: PageDraft, name: string, meetings: readonly (ParsedMeeti
   };
 }
 
-function reportOf(page: PageDraft, held: readonly FinishedSession[]): readonly LineReport[] {
-  const sessions = new Map(held.map(({ draft, session }) => [draft, session]));
+function reportOf(page: PageBuilder, held: readonly FinishedSession[]): readonly LineReport[] {
+  const sessions = new Map(held.map(({ builder, session }) => [builder, session]));
   return page.sourceLines.map(({ text, source }, at) => {
-    const draft = page.notes[at]?.session;
-    const session = draft && sessions.get(draft)?.number;
+    const builder = page.notes[at]?.session;
+    const session = builder && sessions.get(builder)?.number;
     // A deleted session may have swallowed another, which begins at the first date that is not its own.
     const isOwn = (line: number): boolean =>
-      line > at || allWordsOccurIn(findDates(page.line(line))[0] ?? "", draft?.when ?? "");
-    const isDeleted = draft?.isOff === false && session === undefined && draft.lines.every(isOwn);
+      line > at || allWordsOccurIn(findDates(page.line(line))[0] ?? "", builder?.when ?? "");
+    const isDeleted = builder?.isOff === false && session === undefined && builder.lines.every(isOwn);
     const isSetAside = isDeleted || /text|off/.test(page.roleOf(at) ?? "");
-    const isProse = page.isProse && !page.cells.has(at) && draft?.isOff !== true;
+    const isProse = page.isProse && !page.cells.has(at) && builder?.isOff !== true;
     return { text, source, session, isProse, isSetAside, cells: page.cellsAt(at) };
   });
 }

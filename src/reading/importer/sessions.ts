@@ -1,4 +1,4 @@
-// Finishes the drafted sessions: applies the user's edits, then numbers the sessions.
+// Finishes the sessions that have been read: applies the user's edits, then numbers the sessions.
 import { splitTrailingDate, isOnlyDate, isOnlyTime } from "#reading/dates/dated-text";
 import { type ParsedMeeting, formatMeeting, splitListedDate } from "#reading/dates/meeting-text";
 import { resolvePaper } from "#reading/papers/resolve-paper";
@@ -13,7 +13,7 @@ import {
   doubtAboutYear,
   doubtsAboutReadings,
 } from "./cross-check";
-import type { PageDraft, SessionDraft } from "./draft";
+import type { PageBuilder, SessionBuilder } from "./builders";
 import { covers, findFieldEdits } from "./compat/corrections";
 import { toPageReading } from "./formats/schedule-json";
 import { splitKnownPapers, titledByHeading } from "./known-titles";
@@ -28,7 +28,7 @@ import { chapterLabel, chapterOf } from "#reading/papers/chapter";
 import { mergeRanges } from "#reading/papers/section-ranges";
 
 export interface FinishedSession {
-  readonly draft: SessionDraft;
+  readonly builder: SessionBuilder;
   /** Numbered 0 and possibly untitled until it has been through `numbered`. */
   readonly session: PageSession;
   readonly source: SessionSource;
@@ -37,81 +37,96 @@ export interface FinishedSession {
 }
 
 export function finishSessions(
-  page: PageDraft,
+  page: PageBuilder,
   { bySession, dates, orders }: ResolvedMeetings,
 ): readonly FinishedSession[] {
   const allKeys = keysOf(page);
   const repeats = new Map<string, number>();
   let near = [...bySession.values()].find(({ meeting }) => meeting !== undefined)?.meeting;
-  return page.sessions.map((draft, index) => {
-    const fingerprint = draft.readings.map(({ title, link }) => link ?? title).join("\n");
+  return page.sessions.map((builder, index) => {
+    const fingerprint = builder.readings.map(({ title, link }) => link ?? title).join("\n");
     const read = {
-      title: titleOf(draft, byRole(draft.readings)),
-      date: draft.when,
-      presenter: draft.presenter,
-      where: draft.where,
+      title: titleOf(builder, byRole(builder.readings)),
+      date: builder.when,
+      presenter: builder.presenter,
+      where: builder.where,
       readings: fingerprint,
     };
     const fields = [read.date, read.title, read.presenter].join(" | ");
     repeats.set(fields, (repeats.get(fields) ?? 0) + 1);
     const fieldKey = `${fields} | ${repeats.get(fields)}`;
     const keys = [...(allKeys[index] ?? []), fieldKey];
-    const cells = draft.lines.flatMap((at) => page.cellsAt(at));
-    const links = ownLinks(page, draft);
+    const cells = builder.lines.flatMap((at) => page.cellsAt(at));
+    const links = ownLinks(page, builder);
     const typed = findFieldEdits(page.corrections, keys, { read, cells });
     const textOf = (field: EditableField): string | undefined => typed.find((each) => each.field === field)?.text;
     // A time without a date applies to the page's date, which can therefore still change.
-    const day = bySession.get(draft)?.meeting?.slice(0, 10);
+    const day = bySession.get(builder)?.meeting?.slice(0, 10);
     const date = day && isOnlyTime(textOf("date")) ? `${day} ${textOf("date")}` : textOf("date");
     const retyped =
       date === undefined ? undefined : parseEditedMeeting(date, near, { ...dates, dayFirst: orders?.[index] });
     const reason = retyped?.meeting === undefined ? retyped?.warning : undefined;
     const problem = reason && `“${date}” was not used. ${reason}`;
     const isRetyped = retyped !== undefined && problem === undefined;
-    const meeting = (isRetyped ? retyped : bySession.get(draft)) ?? { meeting: undefined, zones: [] };
-    bySession.set(draft, meeting);
+    const meeting = (isRetyped ? retyped : bySession.get(builder)) ?? { meeting: undefined, zones: [] };
+    bySession.set(builder, meeting);
     near = meeting.meeting ?? near;
-    const own = isRetyped ? undefined : (doubtAboutCancellation(draft) ?? draft.warning ?? doubtAboutChapters(draft));
+    const own = isRetyped
+      ? undefined
+      : (doubtAboutCancellation(builder) ?? builder.warning ?? doubtAboutChapters(builder));
     const dateWarning =
-      meeting.warning ?? (isRetyped ? undefined : (doubtAboutYear(draft, meeting.meeting) ?? doubtAboutDate(draft)));
+      meeting.warning ??
+      (isRetyped ? undefined : (doubtAboutYear(builder, meeting.meeting) ?? doubtAboutDate(builder)));
     // A warning on the date must not hide a doubt about the chapters.
-    const onDate = dateWarning && own && draft.readings.some(chapterOf) ? `${dateWarning} ${own}` : dateWarning;
-    const onRow = problem ?? onDate ?? own ?? doubtAbout(draft) ?? doubtAboutTopic(draft);
+    const onDate = dateWarning && own && builder.readings.some(chapterOf) ? `${dateWarning} ${own}` : dateWarning;
+    const onRow = problem ?? onDate ?? own ?? doubtAbout(builder) ?? doubtAboutTopic(builder);
     const edit = page.corrections.readings?.findLast(
       (each) => keys.includes(each.line) && covers(each, fingerprint, links),
     );
-    const candidates = { title: textOf("title") ?? draft.title, readings: draft.readings, otherLinks: links, cells };
+    const candidates = {
+      title: textOf("title") ?? builder.title,
+      readings: builder.readings,
+      otherLinks: links,
+      cells,
+    };
     const readings = edit?.list.map(toPageReading) ?? readingsOf(page.corrections, candidates);
-    const warning = [onRow ?? [], edit ? [] : doubtsAboutReadings(draft, readings)].flat().join(" ") || undefined;
+    const warning = [onRow ?? [], edit ? [] : doubtsAboutReadings(builder, readings)].flat().join(" ") || undefined;
     const otherLinks = links.filter(({ target }) => !readings.some(({ link }) => link === target));
     // A link such as "Lecture 3: Logs" still names the session after it has been removed from the readings.
-    const name = /^(?:lecture|class) ?\d+\W+\w/i.test(read.title) ? read.title : titleOf(draft, readings);
+    const name = /^(?:lecture|class) ?\d+\W+\w/i.test(read.title) ? read.title : titleOf(builder, readings);
     const papers =
-      edit || draft.isVerbatim ? readings : readings.flatMap((each) => splitKnownPapers(titledByHeading(each, name)));
+      edit || builder.isVerbatim ? readings : readings.flatMap((each) => splitKnownPapers(titledByHeading(each, name)));
     const session = {
       number: 0,
-      title: textOf("title") || (titleOfChapters(draft, name, papers) ?? name),
+      title: textOf("title") || (titleOfChapters(builder, name, papers) ?? name),
       meeting: meeting.meeting,
-      when: isRetyped ? undefined : wordingOf(draft.when, meeting),
-      minutes: parseDurationMinutes(draft.values.length.join(" ")) ?? meeting.minutes,
-      where: (textOf("where") ?? draft.where) || undefined,
-      presenter: (textOf("presenter") ?? draft.presenter) || undefined,
+      when: isRetyped ? undefined : wordingOf(builder.when, meeting),
+      minutes: parseDurationMinutes(builder.values.length.join(" ")) ?? meeting.minutes,
+      where: (textOf("where") ?? builder.where) || undefined,
+      presenter: (textOf("presenter") ?? builder.presenter) || undefined,
       readings: papers.map((each) => (isTemplateTarget(each.link) ? { ...each, link: undefined } : each)),
-      ...draft.points.finish(),
+      ...builder.points.finish(),
     };
-    const kept = keptOf(draft, otherLinks, JSON.stringify([session.groups, draft.record, session.where, session.when]));
-    const record = draft.record.some((line) => line.trim() !== "") ? draft.record.join("\n").trim().split("\n") : [];
+    const kept = keptOf(
+      builder,
+      otherLinks,
+      JSON.stringify([session.groups, builder.record, session.where, session.when]),
+    );
+    const record = builder.record.some((line) => line.trim() !== "")
+      ? builder.record.join("\n").trim().split("\n")
+      : [];
     const isEmpty = [readings, session.groups, record].every(({ length }) => length === 0) && !session.presenter;
-    const isBlankRow = session.title === "" && !draft.hasHeading && kept.length === 0;
-    const isOpenSlot = isEmpty && !!session.meeting && !draft.isOff && (isBlankRow || session.title === openSlotTitle);
+    const isBlankRow = session.title === "" && !builder.hasHeading && kept.length === 0;
+    const isOpenSlot =
+      isEmpty && !!session.meeting && !builder.isOff && (isBlankRow || session.title === openSlotTitle);
     const slot = isOpenSlot && { isOpenSlot, title: openSlotTitle };
-    const doubts = { warning, doubtedBook: isRetyped ? undefined : draft.doubtedBook };
-    const source = { line: keys[0] ?? "", fieldKey, read, typed, ...doubts, otherLinks, cells, lines: draft.lines };
-    return { draft, session: { ...session, ...extractMaterial(kept), record, ...slot }, source, keys };
+    const doubts = { warning, doubtedBook: isRetyped ? undefined : builder.doubtedBook };
+    const source = { line: keys[0] ?? "", fieldKey, read, typed, ...doubts, otherLinks, cells, lines: builder.lines };
+    return { builder, session: { ...session, ...extractMaterial(kept), record, ...slot }, source, keys };
   });
 }
 
-function doubtAbout({ readings, presenter, isVerbatim }: SessionDraft): string | undefined {
+function doubtAbout({ readings, presenter, isVerbatim }: SessionBuilder): string | undefined {
   if (readings.some(({ title }) => /\]\(|\{\{/.test(title))) return "A title contains markup.";
   const main = readings.filter(({ role }) => role !== "related");
   const isName = (title: string): boolean =>
@@ -133,14 +148,14 @@ function doubtAbout({ readings, presenter, isVerbatim }: SessionDraft): string |
 }
 
 /** Where no column holds the readings, a topic may be the title of one, unless it is a mere word or two. */
-function doubtAboutTopic({ hasOnlyTopic, readings, title }: SessionDraft): string | undefined {
+function doubtAboutTopic({ hasOnlyTopic, readings, title }: SessionBuilder): string | undefined {
   if (!hasOnlyTopic || readings.some(({ role }) => role !== "related")) return undefined;
   const mayBeTitle = title.split(" ").length > 2 || resolvePaper({ title }).known !== undefined;
   return mayBeTitle ? "This was taken for a topic, not for a reading." : undefined;
 }
 
 /** Returns each session's keys. The first is unique, and is the one under which new corrections are stored. */
-function keysOf(page: PageDraft): readonly (readonly string[])[] {
+function keysOf(page: PageBuilder): readonly (readonly string[])[] {
   const counts = new Map<string, number>();
   const count = (text: string): number => counts.set(text, (counts.get(text) ?? 0) + 1).get(text) ?? 0;
   const all = page.sessions.map(({ lines }) => lines.map((at) => page.line(at).trim()).filter((line) => line !== ""));
@@ -161,7 +176,7 @@ function keysOf(page: PageDraft): readonly (readonly string[])[] {
 const byRole = (readings: readonly PageReading[]): readonly PageReading[] =>
   readingRoles.flatMap((role) => readings.filter((reading) => reading.role === role));
 
-function titleOf({ title, name, headingDate, values }: SessionDraft, readings: readonly PageReading[]): string {
+function titleOf({ title, name, headingDate, values }: SessionBuilder, readings: readonly PageReading[]): string {
   // A date at the end of the heading is not part of the title once it has become the meeting's date.
   const dated = values.date.length === 0 && headingDate !== "" ? splitTrailingDate(title) : undefined;
   const first = cleanTitle(readings[0]?.title ?? "");
@@ -171,12 +186,12 @@ function titleOf({ title, name, headingDate, values }: SessionDraft, readings: r
 }
 
 /** Names a meeting on several chapters of one book after all of them, if it would be named after the first. */
-function titleOfChapters(draft: SessionDraft, name: string, readings: readonly PageReading[]): string | undefined {
+function titleOfChapters(builder: SessionBuilder, name: string, readings: readonly PageReading[]): string | undefined {
   const main = readings.filter(({ role }) => role === "primary");
   const chapters = main.flatMap((each) => chapterOf(each) ?? []);
   const book = chapters[0]?.book ?? "";
   const isOneBook = chapters.every((each) => each.ranges.length > 0 && ["", book].includes(each.book));
-  const isNamedByPage = draft.hasHeading || draft.isVerbatim || name !== cleanTitle(main[0]?.title ?? "");
+  const isNamedByPage = builder.hasHeading || builder.isVerbatim || name !== cleanTitle(main[0]?.title ?? "");
   if (main.length < 2 || chapters.length < main.length || !isOneBook || isNamedByPage) return undefined;
   const label = chapterLabel({ ranges: mergeRanges(chapters.flatMap(({ ranges }) => ranges)) });
   return book === "" ? label : `${book}, ${label.toLowerCase()}`;
@@ -190,13 +205,13 @@ function wordingOf(when: string, { meeting, zones, minutes }: ParsedMeeting): st
 }
 
 /** A line that several sessions share, such as a week of a calendar, counts only with the links that they lack. */
-function ownLinks(page: PageDraft, draft: SessionDraft): SessionSource["otherLinks"] {
-  const isOwn = (at: number): boolean => page.notes[at]?.session === draft;
-  const sharing = draft.isVerbatim ? [] : page.sharing(draft);
+function ownLinks(page: PageBuilder, builder: SessionBuilder): SessionSource["otherLinks"] {
+  const isOwn = (at: number): boolean => page.notes[at]?.session === builder;
+  const sharing = builder.isVerbatim ? [] : page.sharing(builder);
   const taken = JSON.stringify(sharing.map(({ readings, kept }) => [readings, kept]));
-  const own = draft.isVerbatim ? [] : draft.lines.filter(isOwn).flatMap((at) => page.cellsAt(at));
-  const found = [...draft.kept, ...own].flatMap(({ text }) => findLinks(text));
-  const cited = draft.readings.flatMap(({ title: label, link: target }) => (target ? { label, target } : []));
+  const own = builder.isVerbatim ? [] : builder.lines.filter(isOwn).flatMap((at) => page.cellsAt(at));
+  const found = [...builder.kept, ...own].flatMap(({ text }) => findLinks(text));
+  const cited = builder.readings.flatMap(({ title: label, link: target }) => (target ? { label, target } : []));
   const links = [...cited, ...found.filter(({ target }) => !taken.includes(target))];
   return links
     .filter((link, at) => links.findIndex(({ target }) => target === link.target) === at)
@@ -210,8 +225,8 @@ function readingsOf({ similarLinks = {} }: Corrections, session: ReadingCandidat
 }
 
 /** Returns the kept text in page order, followed by every link that would otherwise appear nowhere. */
-function keptOf(draft: SessionDraft, links: SessionSource["otherLinks"], fields: string): readonly string[] {
-  const kept = draft.kept.toSorted((a, b) => a.line - b.line).map(({ text }) => text);
+function keptOf(builder: SessionBuilder, links: SessionSource["otherLinks"], fields: string): readonly string[] {
+  const kept = builder.kept.toSorted((a, b) => a.line - b.line).map(({ text }) => text);
   const isText = (text: string): boolean => text.trim() !== "";
   const trimmed = kept.slice(kept.findIndex(isText), kept.findLastIndex(isText) + 1);
   const missing = links.filter(({ target }) => !fields.includes(target) && !kept.some((text) => text.includes(target)));
@@ -222,19 +237,19 @@ function keptOf(draft: SessionDraft, links: SessionSource["otherLinks"], fields:
  * Numbers and sorts the sessions. Numbers on the page are kept, and other sessions follow in date order. If the user
  * has reordered the sessions, the same numbers are dealt out in that order.
  */
-export function numberSessions(page: PageDraft, all: readonly FinishedSession[]): readonly FinishedSession[] {
+export function numberSessions(page: PageBuilder, all: readonly FinishedSession[]): readonly FinishedSession[] {
   // Week numbers that repeat, or that only some rows have, do not number sessions.
-  const inRows = new Set(all.flatMap(({ draft }) => (draft.hasHeading ? [] : (draft.number ?? []))));
+  const inRows = new Set(all.flatMap(({ builder }) => (builder.hasHeading ? [] : (builder.number ?? []))));
   const rowsCount = inRows.size === all.length;
-  const wanted = all.filter(({ draft }) => draft.number !== undefined && (draft.hasHeading || rowsCount));
-  const taken = new Set(wanted.map(({ draft }) => draft.number ?? 0));
+  const wanted = all.filter(({ builder }) => builder.number !== undefined && (builder.hasHeading || rowsCount));
+  const taken = new Set(wanted.map(({ builder }) => builder.number ?? 0));
   const numbers = new Map<FinishedSession, number>();
   const used = new Set<number>();
   for (const each of wanted) {
-    let number = each.draft.number ?? 0;
+    let number = each.builder.number ?? 0;
     if (used.has(number)) {
       for (number = 1; taken.has(number);) number++;
-      each.source.warning ??= `There are two sessions ${each.draft.number}. This one became session ${number}.`;
+      each.source.warning ??= `There are two sessions ${each.builder.number}. This one became session ${number}.`;
     }
     taken.add(number);
     used.add(number);
@@ -245,7 +260,7 @@ export function numberSessions(page: PageDraft, all: readonly FinishedSession[])
   const rest = all
     .filter((each) => !numbers.has(each))
     .map((each) => {
-      last = each.session.meeting ?? (each.draft.key === undefined ? last : "~");
+      last = each.session.meeting ?? (each.builder.key === undefined ? last : "~");
       return { each, key: last };
     });
   const next = Math.max(0, ...taken) + 1;
@@ -256,7 +271,7 @@ export function numberSessions(page: PageDraft, all: readonly FinishedSession[])
   let rank = -1;
   const ranked = sorted.map(([each]) => {
     const chosen = page.corrections.order?.findIndex((key) => each.keys.includes(key)) ?? -1;
-    rank = chosen >= 0 ? chosen : each.draft.key === undefined ? rank : Infinity;
+    rank = chosen >= 0 ? chosen : each.builder.key === undefined ? rank : Infinity;
     return { each, rank };
   });
   if (page.corrections.order !== undefined) ranked.sort((a, b) => a.rank - b.rank || 0);

@@ -3,7 +3,7 @@
 import { chapterOf } from "#reading/papers/chapter";
 import { allWordsOccurIn } from "#reading/words";
 import { isAuthorList } from "../citations/author-names";
-import type { SessionDraft } from "../draft";
+import type { SessionBuilder } from "../builders";
 
 const endings = [
   /\s+[-–—|]+\s+((?:(?!\s[-–—|]+\s).)+)$/,
@@ -26,7 +26,7 @@ function isPerson(text: string): boolean {
 
 const isLikelySubject = (text: string): boolean => subjectWord.test(text) || /^\S+[^aius]s\b/.test(text);
 
-export function takePresenters(sessions: readonly SessionDraft[]): void {
+export function takePresenters(sessions: readonly SessionBuilder[]): void {
   const chapters = sessions.filter(({ title }) => chapterOf({ title }));
   for (const ending of endings) {
     const endsSo = sessions.flatMap((session) => {
@@ -59,7 +59,7 @@ export function takePresenters(sessions: readonly SessionDraft[]): void {
  * "Ada – Chapter 2" has the shape of "Emma – Chapter 2", so either guess comes with a warning. `titles` holds the names
  * of the page and its book, which are not a presenter's.
  */
-export function takeLeadingPresenters(sessions: readonly SessionDraft[], titles: string): void {
+export function takeLeadingPresenters(sessions: readonly SessionBuilder[], titles: string): void {
   const rows = sessions.flatMap((session) => {
     const title = session.readings[0]?.title ?? session.title;
     const { book: name = "", ranges = [] } = chapterOf({ title }) ?? {};

@@ -1,10 +1,10 @@
 // Makes readings of the chapters in a schedule, whatever its layout, and decides which book they are from. It runs once
-// all the sessions are drafted, because a row such as "5: Logs" is a chapter only among others like it.
+// all the sessions have been read, because a row such as "5: Logs" is a chapter only among others like it.
 import { type Chapter, chapterLabel, chapterOf, isSameBookTitle } from "#reading/papers/chapter";
 import { formatRanges, isSection, rangeEnds, readRanges } from "#reading/papers/section-ranges";
 import type { Book } from "#reading/model/session";
 import { buildCitation } from "../citations/citation";
-import type { PageDraft, SessionDraft } from "../draft";
+import type { PageBuilder, SessionBuilder } from "../builders";
 import type { PageReading } from "../page";
 import { isCourseMaterialLink, isWebUrl, looksLikePaper } from "../text/links";
 import { stripMarkup, withoutBullet } from "../text/plain";
@@ -15,13 +15,13 @@ import { bookInName, findBook } from "./find-book";
 import { isChapterColumn } from "../text/column-names";
 import { resolvePaper } from "#reading/papers/resolve-paper";
 
-export const assigned = ({ readings }: SessionDraft): readonly PageReading[] =>
+export const assigned = ({ readings }: SessionBuilder): readonly PageReading[] =>
   readings.filter(({ role }) => role !== "related");
-export const chaptersIn = (session: SessionDraft): readonly Chapter[] =>
+export const chaptersIn = (session: SessionBuilder): readonly Chapter[] =>
   assigned(session).flatMap((each) => chapterOf(each) ?? []);
-const subjectOf = (session: SessionDraft): string => assigned(session)[0]?.title ?? session.title;
+const subjectOf = (session: SessionBuilder): string => assigned(session)[0]?.title ?? session.title;
 
-function retitle(session: SessionDraft, change: (title: string) => string): void {
+function retitle(session: SessionBuilder, change: (title: string) => string): void {
   if (session.title === subjectOf(session)) session.title = change(session.title);
   session.readings = session.readings.map((each) =>
     each.role === "related" ? each : { ...each, title: change(each.title) },
@@ -33,7 +33,7 @@ const trackName = /^(?:\S+ (?:group|track|cohort)|(?:group|track|cohort) \w)$/i;
 const openingMeeting = /^(?:first|intro\w*|kick-?off|planning) (?:meeting|session)\b/i;
 
 /** Changes the page's sessions, and returns their book if they have one. */
-export function readChapters(page: PageDraft): Book | undefined {
+export function readChapters(page: PageBuilder): Book | undefined {
   const sessions = page.sessions.filter(({ isOff, isVerbatim }) => !isOff && !isVerbatim);
   const stated = findBook(page);
   const isMost = ({ length }: readonly unknown[]): boolean => length * 2 >= sessions.length;
@@ -109,7 +109,7 @@ const isPaper = (reading: PageReading): boolean =>
   looksLikePaper({ label: "", target: reading.link ?? "" });
 
 /** Gives each session without a chapter those that its source first mentions, unless they only accompany a paper. */
-function readMentions(sessions: readonly SessionDraft[], speaksOfBook: boolean): void {
+function readMentions(sessions: readonly SessionBuilder[], speaksOfBook: boolean): void {
   const subjects = sessions.map(subjectOf);
   for (const session of sessions.filter(({ readings }) => !readings.some(chapterOf))) {
     const text = session.texts.find(mentionsChapter) ?? "";
@@ -139,13 +139,13 @@ function readMentions(sessions: readonly SessionDraft[], speaksOfBook: boolean):
 }
 
 /** In a table, the number in "3. Logs" was taken for a list's. */
-function restoreNumber(session: SessionDraft): void {
+function restoreNumber(session: SessionBuilder): void {
   const cells = session.dateColumn === "" ? [] : session.texts.map(stripMarkup);
   retitle(session, (title) => cells.find((cell) => /^\d+\. /.test(cell) && withoutBullet(cell) === title) ?? title);
 }
 
 /** "SICP 3" may be a chapter or the third in a series. A list or a section among such rows settles it. */
-function readAbbreviatedBook(sessions: readonly SessionDraft[]): void {
+function readAbbreviatedBook(sessions: readonly SessionBuilder[]): void {
   const rows = sessions.flatMap((session) => {
     const [written, book, numbers = ""] = /^(\p{Lu}\p{L}*\p{Lu}),? (\d\d?\b.*)/u.exec(subjectOf(session)) ?? [];
     return book && isNumberList(numbers) ? { session, written, book, numbers } : [];
@@ -162,7 +162,7 @@ function readAbbreviatedBook(sessions: readonly SessionDraft[]): void {
 const sectionsOfWork = /^(.+?)(?:[,:]| [-–—])? ((?:sections?|secs?\.|§+) ?(\d+)\.\d.*)$/i;
 
 /** "A Title, sections 6.1–6.3" may be advice on a paper. It is a book's if it recurs on a page that speaks of one. */
-function readBookSections(sessions: readonly SessionDraft[], stated: Book | undefined, speaksOfBook: boolean): void {
+function readBookSections(sessions: readonly SessionBuilder[], stated: Book | undefined, speaksOfBook: boolean): void {
   const parts = sessions.flatMap((session) =>
     assigned(session).flatMap((reading) => {
       const [, work, sections, chapter] = sectionsOfWork.exec(reading.title) ?? [];
@@ -180,7 +180,7 @@ function readBookSections(sessions: readonly SessionDraft[], stated: Book | unde
 }
 
 /** For sessions without a chapter, looks in the title, and then in the lines that fit no field. */
-export function readChapterLines(sessions: readonly SessionDraft[]): void {
+export function readChapterLines(sessions: readonly SessionBuilder[]): void {
   const plain = ({ text }: { readonly text: string }): string => stripMarkup(withoutBullet(text).replace(/^#+ /, ""));
   for (const session of sessions.filter((each) => !each.isOff && chaptersIn(each).length === 0)) {
     const others = assigned(session);
@@ -248,7 +248,7 @@ function doubtAbout(reading: PageReading): string | undefined {
 }
 
 /** Returns the book of the first chapter, unless a later one names another. */
-function commonBook(weeks: readonly SessionDraft[]): Book | undefined {
+function commonBook(weeks: readonly SessionBuilder[]): Book | undefined {
   const [title = "", ...later] = weeks.flatMap(chaptersIn).map(({ book }) => book);
   const [link, ...links] = weeks
     .flatMap(assigned)

@@ -1,7 +1,7 @@
 // Finds the book that a page says its group is reading. If the page names several books, none is chosen.
 import { lettersAndDigits } from "#base/text";
 import type { Book } from "#reading/model/session";
-import type { PageDraft } from "../draft";
+import type { PageBuilder } from "../builders";
 import { findLinks, isGenericLabel, isWebUrl } from "../text/links";
 import { stripMarkup } from "../text/plain";
 import { namesChapter } from "./chapter-text";
@@ -37,7 +37,7 @@ const mentions = [
   new RegExp(String.raw`\b(?:for|through|reading) the ${titleCase} (?:text)?book\b(?![ -]?club)`, "gu"),
 ];
 
-export function findBook({ lines, notes }: PageDraft): Book | undefined {
+export function findBook({ lines, notes }: PageBuilder): Book | undefined {
   const start = notes.findIndex(({ session }) => session);
   const outside = lines.filter((_, at) => !notes[at]?.session);
   // Below the schedule, a title with an author is more often further reading.
@@ -50,7 +50,7 @@ export function findBook({ lines, notes }: PageDraft): Book | undefined {
 }
 
 /** A club may be named after a town or a firm, so its name counts only if the page also treats it as a title. */
-export function bookInName({ lines, title, group = "" }: PageDraft): Book | undefined {
+export function bookInName({ lines, title, group = "" }: PageBuilder): Book | undefined {
   const pattern = new RegExp(`^(.+?)\\W+${club}\\W*$|^${club}(?::| for| [-–—]) (.+)`, "i");
   const [, before, after] = pattern.exec(title) ?? pattern.exec(group) ?? [];
   const name = before ?? after ?? "";

@@ -4,11 +4,11 @@ import { findNumericDates, parseDateTime, type PartialDate } from "#reading/date
 import { findDates } from "#reading/dates/dated-text";
 import { chapterLabel } from "#reading/papers/chapter";
 import { mergeRanges } from "#reading/papers/section-ranges";
-import type { PageDraft, SessionDraft } from "../draft";
+import type { PageBuilder, SessionBuilder } from "../builders";
 import { asSupplement, chaptersIn, readChapterLines, readChapters } from "./chapter-readings";
 
 /** `second` was read from the lines that are in none of the page's sessions. */
-export function joinSecondSchedule(page: PageDraft, second: PageDraft): void {
+export function joinSecondSchedule(page: PageBuilder, second: PageBuilder): void {
   readChapters(second);
   const rows = second.sessions.filter((row) => !row.isOff && chaptersIn(row).length > 0);
   // A single date is more likely a deadline or an announcement.
@@ -16,7 +16,7 @@ export function joinSecondSchedule(page: PageDraft, second: PageDraft): void {
   readChapterLines(page.sessions);
   const own = [...page.sessions];
   const days = new Map([...daysOf(own), ...daysOf(rows)]);
-  const onSameDay = (row: SessionDraft): SessionDraft | undefined =>
+  const onSameDay = (row: SessionBuilder): SessionBuilder | undefined =>
     own.find((session) => isSameDay(days.get(session), days.get(row)));
   const sharesNumbers = rows.some((row) => row.number !== undefined && onSameDay(row)?.number === row.number);
   for (const row of rows) {
@@ -41,7 +41,7 @@ export function joinSecondSchedule(page: PageDraft, second: PageDraft): void {
   }
 }
 
-function daysOf(sessions: readonly SessionDraft[]): readonly (readonly [SessionDraft, PartialDate | undefined])[] {
+function daysOf(sessions: readonly SessionBuilder[]): readonly (readonly [SessionBuilder, PartialDate | undefined])[] {
   const dayFirst = sessions.some(({ when }) => findNumericDates(when)[0]?.dayFirst);
   return sessions.map((session) => [session, parseDateTime(findDates(session.when)[0] ?? "", dayFirst).days[0]]);
 }
@@ -52,10 +52,10 @@ const isSameDay = (one: PartialDate | undefined, other: PartialDate | undefined)
   one.month === other.month &&
   (one.year ?? other.year) === (other.year ?? one.year);
 
-const labelOf = (session: SessionDraft): string =>
+const labelOf = (session: SessionBuilder): string =>
   chapterLabel({ ranges: mergeRanges(chaptersIn(session).flatMap(({ ranges }) => ranges)) }).toLowerCase();
 
-function completeFrom(session: SessionDraft, row: SessionDraft): void {
+function completeFrom(session: SessionBuilder, row: SessionBuilder): void {
   if (chaptersIn(session).length === 0) {
     session.readings = [...row.readings, ...session.readings].map(asSupplement);
     if (/^see\b/i.test(session.title)) session.title = row.title;

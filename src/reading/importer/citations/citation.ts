@@ -114,7 +114,7 @@ function parseQuoted(text: string): Citation | undefined {
   if (title.trim() === "" || /https?:/.test(after) || (before !== "" && !isAuthorList(before, !/^\S+: /.test(text))))
     return undefined;
   // "Draft paper:" introduces the title, and names nobody.
-  if (/\b(?:paper|draft|article)$/i.test(before)) return undefined;
+  if (/\b(?:paper|builder|article)$/i.test(before)) return undefined;
   // In '“Strong” consistency', the quotation is only the start of the title.
   if (before === "" && /^(?!(?:by|in)\b)\p{Ll}/u.test(after)) return undefined;
   // Undoes the "OSDI 2012." that `formatCitation` makes of a venue and a year.

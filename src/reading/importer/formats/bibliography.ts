@@ -3,7 +3,7 @@ import { isObject } from "#base/json";
 import { lettersAndDigits } from "#base/text";
 import { firstNameFirst, lastYearInText } from "../citations/citation";
 import { findPaperId } from "../citations/identifiers";
-import type { PageDraft } from "../draft";
+import type { PageBuilder } from "../builders";
 import { parseDelimitedRows } from "../layouts/spreadsheet";
 import { isWebUrl } from "../text/links";
 import { valueToMarkdown } from "../text/markdown";
@@ -42,7 +42,7 @@ export const parseBibliography = (lines: readonly string[]): readonly Located[] 
   fromBibtex(lines) ?? fromRis(lines) ?? fromCslJson(lines) ?? fromZotero(lines);
 
 /** Returns whether the page is a bibliography. */
-export function readBibliography(page: PageDraft): boolean {
+export function readBibliography(page: PageBuilder): boolean {
   const references = parseBibliography(page.lines);
   if (references === undefined) return false;
   page.isVerbatim = true;

@@ -1,7 +1,7 @@
 // Reads, validates and writes the schedule JSON.
 import { isObject } from "#base/json";
 import { buildCitation } from "../citations/citation";
-import type { PageDraft, SessionDraft } from "../draft";
+import type { PageBuilder, SessionBuilder } from "../builders";
 import { formatMaterial } from "../material";
 import { describeAssumptions, type GroupPage, type PageReading } from "../page";
 import { escapeLinkTarget } from "../text/links";
@@ -20,7 +20,12 @@ export function toPageReading({ title, link, role = "primary", kind, ...details 
 }
 
 /** Adds a session whose fields need no interpretation, apart from its date. */
-export function addScheduleSession(page: PageDraft, entry: ScheduleSession, from: number, to: number): SessionDraft {
+export function addScheduleSession(
+  page: PageBuilder,
+  entry: ScheduleSession,
+  from: number,
+  to: number,
+): SessionBuilder {
   const session = page.addSession("", from, to);
   Object.assign(session, {
     title: oneLine(entry.title ?? ""),
@@ -59,7 +64,7 @@ export function parseSchedule(text: string): { readonly schedule: Schedule } | {
 }
 
 /** Returns whether the page is schedule JSON. Other JSON with a list of sessions is left to the YAML layout. */
-export function readScheduleJson(page: PageDraft): boolean {
+export function readScheduleJson(page: PageBuilder): boolean {
   const text = page.lines.join("\n");
   const { data } = /^\s*\{/.test(text) ? tryParseJson(text) : {};
   const sessions: unknown = isObject(data) ? data["sessions"] : undefined;

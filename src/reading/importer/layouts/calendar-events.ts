@@ -2,7 +2,7 @@
 import { isDayOff } from "#reading/dates/no-meeting";
 import { resolvePaper } from "#reading/papers/resolve-paper";
 import { buildCitation } from "../citations/citation";
-import type { PageDraft } from "../draft";
+import type { PageBuilder } from "../builders";
 import { cleanTitle } from "../text/plain";
 import { type Occurrence, occurrencesIn } from "./calendar-occurrences";
 import { parseEvents, textOf } from "./calendar-syntax";
@@ -10,7 +10,7 @@ import { SessionBodyReader } from "./session-body";
 import { readTalkLine } from "./talk-line";
 
 /** Returns whether the page is a calendar. */
-export function readCalendar(page: PageDraft): boolean {
+export function readCalendar(page: PageBuilder): boolean {
   const { lines } = page;
   if (!/^BEGIN:VCALENDAR\s*$/i.test(lines.find((line) => line.trim() !== "") ?? "")) return false;
   page.isVerbatim = true;
@@ -27,7 +27,7 @@ export function readCalendar(page: PageDraft): boolean {
   return true;
 }
 
-function readOccurrence(page: PageDraft, occurrence: Occurrence, prefix: string): void {
+function readOccurrence(page: PageBuilder, occurrence: Occurrence, prefix: string): void {
   const { event, start, minutes = 0, isExcluded = false, warning } = occurrence;
   const { component, from, to } = event;
   const summary = event.summary.slice(prefix.length).replace(/\s+/g, " ");

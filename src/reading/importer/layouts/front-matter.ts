@@ -2,7 +2,7 @@
 // dropped, because they only instruct the site generator.
 import { parseDocument } from "yaml";
 import { parseTimestamp } from "#reading/dates/meeting-text";
-import type { PageDraft } from "../draft";
+import type { PageBuilder } from "../builders";
 
 /**
  * Returns the number of lines in the front matter, delimiters included. If the delimiters enclose a heading with a
@@ -14,7 +14,7 @@ export function frontMatterLength(lines: readonly string[]): number {
   return lines.slice(0, Math.max(0, end)).some((line) => /^#{2,6}\s.*\d/.test(line)) ? 0 : end + 1;
 }
 
-export function readFrontMatter(page: PageDraft, length: number): void {
+export function readFrontMatter(page: PageBuilder, length: number): void {
   // Hugo's TOML differs from YAML, for these fields, only by its equals signs.
   const lines = page.lines.slice(1, Math.max(1, length - 1)).map((line) => line.replace(/^([\w-]+)\s*=\s*/, "$1: "));
   const yaml = parseDocument(lines.join("\n"), { schema: "failsafe" });

@@ -7,7 +7,7 @@ import { isDayOff, namesOnlyOccasion, noMeetingPattern } from "#reading/dates/no
 import { isAuthorList } from "../citations/author-names";
 import { nicknamePattern, parseCitation } from "../citations/citation";
 import { citesPaper, classifyText } from "../citations/entries";
-import type { PageDraft, SessionDraft } from "../draft";
+import type { PageBuilder, SessionBuilder } from "../builders";
 import { isKnownTitle } from "../known-titles";
 import { columnKindOf } from "../text/column-names";
 import { fieldForLabel, parseKnownLabel } from "../text/labels";
@@ -41,7 +41,7 @@ const wraps = (above: string, line: string): boolean =>
     : (above.length > 50 || /^\s+\(/.test(line) || /["“][^"“”]*$/.test(above)) && !/[.!?:]["”)*]*\s*$/.test(above));
 
 /** Returns the top-level items of the list that starts at `at`. A line that starts a session ends the list. */
-export function listItemsAt(page: PageDraft, at: number, heads?: ReadonlyMap<number, unknown>): readonly ListItem[] {
+export function listItemsAt(page: PageBuilder, at: number, heads?: ReadonlyMap<number, unknown>): readonly ListItem[] {
   if (!bulletPattern.test(page.line(at)) || indentOf(page.line(at)) > 3) return [];
   const lines: Line[] = [];
   for (let from = at; from < page.lines.length && (from === at || !heads?.has(from)); from++) {
@@ -75,7 +75,7 @@ function asCorrected(text: string): string {
 export const itemEndLine = (item: ListItem): number => item.below.at(-1)?.to ?? item.to;
 
 /** Reads an item's nested lines into its session, then applies the role that the user gave the item. */
-export function readNestedLines(page: PageDraft, session: SessionDraft, { from, below }: ListItem): void {
+export function readNestedLines(page: PageBuilder, session: SessionBuilder, { from, below }: ListItem): void {
   const body = new SessionBodyReader(page, session, true);
   for (const line of below) {
     body.read(line.from, line.text);
@@ -98,7 +98,7 @@ function leadingDate(text: string): DatedText | undefined {
 }
 
 /** Reads a list whose items start with dates. Each is a meeting, even if it names nothing to read. */
-export function readDatedList(page: PageDraft, items: readonly ListItem[]): boolean {
+export function readDatedList(page: PageBuilder, items: readonly ListItem[]): boolean {
   const dates = items.map(({ text }) => leadingDate(text));
   const dated = dates.filter((date) => date !== undefined);
   // A single month name could be anything.
@@ -118,7 +118,7 @@ export function readDatedList(page: PageDraft, items: readonly ListItem[]): bool
 const liquidTag = /\{%.*%\}/;
 
 /** Reads a paragraph that starts with a date, and the list below it. Returns the index after them. */
-export function readDatedParagraph(page: PageDraft, at: number, needsNoLink: boolean): number | undefined {
+export function readDatedParagraph(page: PageBuilder, at: number, needsNoLink: boolean): number | undefined {
   const line = page.line(at);
   const isParagraph = !bulletPattern.test(line) && !/^\s*[#|]/.test(line) && page.roleOf(at) !== "text";
   const date = isParagraph ? (splitLeadingDate(line) ?? splitChapterDate(line)) : undefined;
@@ -144,7 +144,7 @@ export function readDatedParagraph(page: PageDraft, at: number, needsNoLink: boo
 
 const labelsReadings = (line: string): boolean => fieldForLabel(parseKnownLabel(line)?.name ?? "").role === "primary";
 
-function readDated(page: PageDraft, item: ListItem, { when, rest }: DatedText): SessionDraft {
+function readDated(page: PageBuilder, item: ListItem, { when, rest }: DatedText): SessionBuilder {
   const session = page.addSession("", item.from, item.to);
   const first = item.below[0]?.text ?? "";
   // If the next line links to the paper, or a label gives the title, a name after the date is the presenter.
@@ -187,7 +187,7 @@ function readDated(page: PageDraft, item: ListItem, { when, rest }: DatedText): 
 }
 
 /** A name after an emphasised or linked title is the presenter. Other names are left to `takePresenters`. */
-function readChapterLine(session: SessionDraft, text: string): void {
+function readChapterLine(session: SessionBuilder, text: string): void {
   const [, titled = "", name = ""] = /^(.*\p{L}[?!]?(?:[*_"”]+|\]\(\S+\)))\s*[:,–—-]\s+(.+)$/u.exec(text) ?? [];
   const { rest, presenter, more } =
     namesChapter(titled) && isSpeakerList(name)
@@ -211,7 +211,7 @@ function nameAfterLink(text: string): Omit<TalkLine, "where"> | undefined {
   return isName ? { presenter, rest, more: "" } : undefined;
 }
 
-function readTalk(session: SessionDraft, written: string, namesPaper: boolean): void {
+function readTalk(session: SessionBuilder, written: string, namesPaper: boolean): void {
   // Otherwise a name in italics after a link would be read as the title of a talk.
   const text = written.replace(/(?<=\]\(\S+\)\s*)([*_]{1,2})(\([^()]+\))\1$/, "$2");
   // A call or the group's own material does not make the text a citation.
@@ -248,7 +248,7 @@ const nestedField =
  * Reads a list of titles, linked or not, most of which have a date somewhere. Deadlines are listed the same way, so the
  * text above the list has to mention meetings or papers.
  */
-export function readTitleList(page: PageDraft, items: readonly ListItem[]): boolean {
+export function readTitleList(page: PageBuilder, items: readonly ListItem[]): boolean {
   const from = items[0]?.from ?? 0;
   const heading = page.lines.slice(0, from).findLastIndex((line) => /^ {0,3}#/.test(line));
   const hasLinks = items.filter(({ text }) => citesPaper(text) || startsWithChapter(text)).length * 2 > items.length;
@@ -276,7 +276,7 @@ type ItemRow = ListItem & { readonly cells: readonly ScheduleCell[] };
 const isDated = ({ cells }: ItemRow): boolean => cells.some(({ column }) => column === "date");
 
 /** Returns the items at which no dated list can start, because they and most of the items after them have no date. */
-export function undatedItems(page: PageDraft, items: readonly ListItem[]): readonly ListItem[] {
+export function undatedItems(page: PageBuilder, items: readonly ListItem[]): readonly ListItem[] {
   const dated = items.map((item) => leadingDate(item.text) !== undefined || isDated(rowOf(item)));
   const indents = items.map(({ from }) => indentOf(page.line(from)));
   return items.filter(

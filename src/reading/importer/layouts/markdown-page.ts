@@ -3,7 +3,7 @@ import { findDates, splitLeadingDate } from "#reading/dates/dated-text";
 import { isDayOff } from "#reading/dates/no-meeting";
 import { buildCitation, roundTripSafeCitation } from "../citations/citation";
 import { citesPaper, classifyText } from "../citations/entries";
-import type { PageDraft, SessionDraft } from "../draft";
+import type { PageBuilder, SessionBuilder } from "../builders";
 import { isCorrectedSession } from "../compat/corrections";
 import { isAcademicTermLine } from "../likely-year";
 import { isGenericLabel, isCourseMaterialLink, isWebUrl, findLinks, looksLikePaper } from "../text/links";
@@ -27,7 +27,7 @@ export interface PageLayout {
   readonly isReadingList?: boolean;
 }
 
-export function readMarkdownPage(page: PageDraft, from: number, layout: PageLayout): void {
+export function readMarkdownPage(page: PageBuilder, from: number, layout: PageLayout): void {
   const heads = new Map([...layout.heads].filter(([at]) => page.roleOf(at) !== "text"));
   for (const [at, line] of page.lines.entries())
     if (page.roleOf(at) === "session") heads.set(at, toSessionHeading(line));
@@ -62,7 +62,7 @@ export function readMarkdownPage(page: PageDraft, from: number, layout: PageLayo
 }
 
 /** Adds a marked line to the dated session above it, unless a heading or another date comes between them. */
-function addToSessionAbove(page: PageDraft, at: number): boolean {
+function addToSessionAbove(page: PageBuilder, at: number): boolean {
   const session = page.sessions.at(-1);
   const between = page.lines.slice((session?.lines.at(-1) ?? 0) + 1, at + 1);
   const isApart = between.some((line) => parseHeading(line) ?? findDates(stripMarkup(line))[0]);
@@ -77,7 +77,7 @@ function addToSessionAbove(page: PageDraft, at: number): boolean {
  * line, so that the rest of a long reading list is not parsed again at every item.
  */
 function readBlock(
-  page: PageDraft,
+  page: PageBuilder,
   at: number,
   layout: PageLayout,
   paragraphs: boolean,
@@ -104,7 +104,7 @@ function readBlock(
 }
 
 /** Makes a session of a list item or line that cites a paper. */
-function readUndated(page: PageDraft, item: ListItem): number | undefined {
+function readUndated(page: PageBuilder, item: ListItem): number | undefined {
   const text = item.text.replace(/^\[[ x]\]\s+/i, "");
   const head = parseNumberedHeading(text, 0);
   const entries = classifyText(head?.title ?? text, page.isPlainList || startsWithChapter(text) ? "column" : "none");
@@ -128,7 +128,7 @@ const link = String.raw`\[[^[\]]+\]\([^\s()]*\)`;
 const asideLinks = new RegExp(String.raw`^(?:${link}\s*[|·•»›/]\s*)+(?!\s*\[)|(?:\s[|·•–—-]\s+${link})+\s*$`, "gu");
 
 /** A heading above all other text names the group. */
-function readText(page: PageDraft, at: number, isCode: boolean): void {
+function readText(page: PageBuilder, at: number, isCode: boolean): void {
   const line = page.line(at);
   const heading = isCode ? undefined : parseHeading(line);
   const name = stripMarkup(headingText(heading?.text ?? ""));
@@ -147,7 +147,7 @@ function readText(page: PageDraft, at: number, isCode: boolean): void {
 }
 
 /** Reads a session up to the next one, or to a heading that is not below its own. Returns the index after it. */
-function readSession(page: PageDraft, from: number, head: SessionHeading, heads: PageLayout["heads"]): number {
+function readSession(page: PageBuilder, from: number, head: SessionHeading, heads: PageLayout["heads"]): number {
   const namesPresenter = page.roleOf(from) === "presenter";
   const session = page.addSession(namesPresenter ? "" : head.title, from);
   Object.assign(session, { number: head.number, name: head.name ?? "", hasHeading: true });
@@ -190,7 +190,7 @@ function readSession(page: PageDraft, from: number, head: SessionHeading, heads:
 }
 
 /** A linked title is the reading, unless the session lists others. A marked line may be a whole citation. */
-function readHeadingLinks(page: PageDraft, session: SessionDraft, at: number): void {
+function readHeadingLinks(page: PageBuilder, session: SessionBuilder, at: number): void {
   const line = page.line(at);
   const [link] = findLinks(line).filter(
     (each) => !isCourseMaterialLink(each) && (isWebUrl(each.target) || looksLikePaper(each)),
@@ -212,7 +212,7 @@ function readHeadingLinks(page: PageDraft, session: SessionDraft, at: number): v
 }
 
 /** Reads a table of the papers or talks of one session. Returns the index after it. */
-function readTalkTable(page: PageDraft, session: SessionDraft, at: number): number | undefined {
+function readTalkTable(page: PageBuilder, session: SessionBuilder, at: number): number | undefined {
   const table = pipeTableAt(page, at);
   const columns = table === undefined ? [] : inferAndRecordColumns(page, table);
   if (table === undefined || !(columns.includes("paper") || columns.includes("topic"))) return undefined;

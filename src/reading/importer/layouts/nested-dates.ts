@@ -3,7 +3,7 @@ import { type DatedText, splitLeadingDate } from "#reading/dates/dated-text";
 import { isDayOff } from "#reading/dates/no-meeting";
 import { namesChapter } from "../books/chapter-text";
 import { citesPaper, classifyText } from "../citations/entries";
-import type { PageDraft } from "../draft";
+import type { PageBuilder } from "../builders";
 import { stripMarkup, withoutBullet } from "../text/plain";
 import { itemEndLine, type ListItem, readNestedLines } from "./lists";
 
@@ -19,7 +19,7 @@ function meetingsBelow({ text, below }: ListItem): readonly (ListItem & DatedTex
 }
 
 /** Returns false, having added no session, if the list has another shape. */
-export function readNestedDates(page: PageDraft, items: readonly ListItem[]): boolean {
+export function readNestedDates(page: PageBuilder, items: readonly ListItem[]): boolean {
   if (items.flatMap(meetingsBelow).length < 2) return false;
   for (const item of items) {
     const meetings = meetingsBelow(item);

@@ -3,7 +3,7 @@ import { isOnlyDate } from "#reading/dates/dated-text";
 import { isAuthorList, parseAuthors } from "../citations/author-names";
 import { buildCitation, lastYearInText, parseCitation, roundTripSafeCitation } from "../citations/citation";
 import { type ClassifiedText, classifyText } from "../citations/entries";
-import type { SessionDraft } from "../draft";
+import type { SessionBuilder } from "../builders";
 import type { PageReading } from "../page";
 import { type ColumnKind, isTitleColumn, isTypeColumn, normaliseColumnName } from "../text/column-names";
 import { fieldForLabel, isOptionalReadingLabel, parseKnownLabel } from "../text/labels";
@@ -45,7 +45,7 @@ const meetingKind = /^[\s*]*(?:discussion|lecture|talk|paper|reading)\**\s*[:：
 /** The lecture's number on a line above its date. */
 const leadingNumber = /^(\d{1,2})\s*(?:<br\s*\/?>|\n)(?=.*\d)/;
 
-export function readCells(session: SessionDraft, row: readonly ScheduleCell[]): void {
+export function readCells(session: SessionBuilder, row: readonly ScheduleCell[]): void {
   const cells = withPresenter(withLabelledPapers(withMainPaperFirst(row))).filter(
     (cell) => hasCellContent(cell) && (cell.column === "other" || !isPlaceholder(cell.text)),
   );
@@ -87,7 +87,7 @@ export function readCells(session: SessionDraft, row: readonly ScheduleCell[]): 
   for (const cell of row) if (cell.written !== undefined) keepCell(session, { ...cell, text: cell.written });
 }
 
-function keepCell(session: SessionDraft, { name, text }: ScheduleCell): void {
+function keepCell(session: SessionBuilder, { name, text }: ScheduleCell): void {
   session.keep(`${name}: ${splitCellLines(text).join("; ").trim()}`);
 }
 
@@ -95,7 +95,7 @@ export const vacancyPattern =
   /^\W*(?:(?:we |still )?(?:needs?|looking for|seeking) (?:an? )?(?:volunteer|presenter|speaker|lead(?:er)?)s?|(?:volunteer|presenter|speaker)s?(?: (?:needed|wanted|welcome)|\?)|unassigned|vacant|up for grabs|your name here)\W*$/i;
 
 /** A link to slides beside a name is not part of it. */
-function readPresenters(session: SessionDraft, { text }: ScheduleCell): void {
+function readPresenters(session: SessionBuilder, { text }: ScheduleCell): void {
   const material = findLinks(text).filter(({ label }) => isCourseMaterial(label));
   const names = material.reduce((rest, link) => rest.replace(link.text, ""), text);
   for (const name of splitCellLines(material.length > 0 ? names.replace(/\(\s*\)|\[\s*\]/g, "") : names))
@@ -160,7 +160,7 @@ function withPresenter(cells: readonly ScheduleCell[]): readonly ScheduleCell[] 
 }
 
 /** The first line is the title. In a table without a column of papers, it may also cite the paper. */
-function readTopic(session: SessionDraft, { text, isPlain }: ScheduleCell, hasPaperColumn: boolean): void {
+function readTopic(session: SessionBuilder, { text, isPlain }: ScheduleCell, hasPaperColumn: boolean): void {
   const [first = "", ...more] = splitCellLines(text);
   const links = findLinks(first);
   const citation = first.replace(meetingKind, "");
@@ -192,7 +192,7 @@ function readTopic(session: SessionDraft, { text, isPlain }: ScheduleCell, hasPa
 }
 
 /** Authors, years, venues and links in their own columns are matched to the papers line by line. */
-function readPapers(session: SessionDraft, cells: readonly ScheduleCell[]): void {
+function readPapers(session: SessionBuilder, cells: readonly ScheduleCell[]): void {
   const of = (kind: ColumnKind): readonly ScheduleCell[] => cells.filter(({ column }) => column === kind);
   const entriesOf = (kind: ColumnKind): readonly ClassifiedText[] =>
     of(kind).map(({ name, text, isFurther }) =>

@@ -2,7 +2,7 @@
 import { weekdayPattern } from "#reading/dates/parse-date-time";
 import { splitLeadingDate, containsOneDate, isOnlyDate } from "#reading/dates/dated-text";
 import { isDayOff, mentionsNoMeeting, namesOnlyOccasion } from "#reading/dates/no-meeting";
-import type { PageDraft, SessionDraft } from "../draft";
+import type { PageBuilder, SessionBuilder } from "../builders";
 import { LimitError, sessionsMax, tooManySessions } from "../limits";
 import { type ColumnKind, normaliseColumnName } from "../text/column-names";
 import { findLinks } from "../text/links";
@@ -38,7 +38,7 @@ function withRepeatsFilled(rows: readonly TableRow[]): readonly TableRow[] {
 }
 
 /** Returns the pipe table whose header is at `at`, and the index after its last line. */
-export function pipeTableAt({ lines }: PageDraft, at: number): (SourceTable & { readonly end: number }) | undefined {
+export function pipeTableAt({ lines }: PageBuilder, at: number): (SourceTable & { readonly end: number }) | undefined {
   const end = pipeTableEnd(lines, at);
   if (end === undefined) return undefined;
   const row = (from: number): TableRow => ({ cells: splitPipeRow(lines[from] ?? ""), from, to: from + 1 });
@@ -46,7 +46,7 @@ export function pipeTableAt({ lines }: PageDraft, at: number): (SourceTable & { 
 }
 
 /** Infers a table's columns and offers them for correction. */
-export function inferAndRecordColumns(page: PageDraft, table: SourceTable): readonly ColumnKind[] {
+export function inferAndRecordColumns(page: PageBuilder, table: SourceTable): readonly ColumnKind[] {
   const { line, names } = table;
   const columns = inferColumns(table, page.corrections);
   if (!page.tables.some((other) => other.line === line))
@@ -55,7 +55,7 @@ export function inferAndRecordColumns(page: PageDraft, table: SourceTable): read
 }
 
 /** Adds the table's sessions to the page. Returns false, having added none, if the table is not a schedule. */
-export function readTable(page: PageDraft, table: SourceTable, allowsUndated: boolean): boolean {
+export function readTable(page: PageBuilder, table: SourceTable, allowsUndated: boolean): boolean {
   const { names, rows, isPlain = false } = table;
   // A row may continue the one above, so only dated ones are sure to be sessions.
   if (
@@ -80,7 +80,7 @@ export function readTable(page: PageDraft, table: SourceTable, allowsUndated: bo
   });
   const continues = continuations(cellRows);
   const lastDated = cellRows.findLastIndex((cells) => !isUndecided(textOf(cells, "date") || "?"));
-  let previous: SessionDraft | undefined;
+  let previous: SessionBuilder | undefined;
   rows.forEach((row, index) => {
     const cells = cellRows[index] ?? [];
     const role = page.roleOf(row.from);
@@ -203,7 +203,7 @@ function isOff(cells: readonly ScheduleCell[]): boolean {
   );
 }
 
-function readDayOff(session: SessionDraft, cells: readonly ScheduleCell[]): void {
+function readDayOff(session: SessionBuilder, cells: readonly ScheduleCell[]): void {
   const texts = cells
     .filter(({ column }) => !["date", "time", "number"].includes(column))
     .map(({ text }) => stripMarkup(text));
@@ -218,7 +218,7 @@ function readDayOff(session: SessionDraft, cells: readonly ScheduleCell[]): void
 const notSubject = new RegExp(`^(?:true|false|\\P{L}*|${weekdayPattern})$`, "iu");
 
 /** Reads a table laid out like a calendar, in which each cell starts with its own date. */
-function readCalendarGrid(page: PageDraft, { rows }: SourceTable): boolean {
+function readCalendarGrid(page: PageBuilder, { rows }: SourceTable): boolean {
   const days = rows.flatMap((row) =>
     row.cells.flatMap((cell, column) => {
       const [first = "", ...more] = splitCellLines(cell);

@@ -8,7 +8,7 @@ import { isAuthorList } from "../citations/author-names";
 import { parseCitation } from "../citations/citation";
 import { classifyText, withLinkLabelled } from "../citations/entries";
 import type { LineRole } from "../corrections";
-import type { PageDraft, SessionDraft } from "../draft";
+import type { PageBuilder, SessionBuilder } from "../builders";
 import { fieldForLabel, labelEscapePattern, parseLabel, parseKnownLabel } from "../text/labels";
 import type { LabelledField, LabelledLine } from "../text/labels";
 import { isCourseMaterial, findLinks, looksLikePaper } from "../text/links";
@@ -24,7 +24,7 @@ export function parseDurationMinutes(text: string): number | undefined {
 }
 
 /** Applies the role that the user gave a line. On a row or dated item, it replaces what was read from that line. */
-export function applyLineRole(page: PageDraft, session: SessionDraft, at: number, role: LineRole): void {
+export function applyLineRole(page: PageBuilder, session: SessionBuilder, at: number, role: LineRole): void {
   const line = withoutBullet(page.line(at).replace(/^\s*#+\s/, ""));
   const isFirst = at === session.lines[0];
   const { when = line, rest = line } = (isFirst ? splitLeadingLooseDate(line) : undefined) ?? {};
@@ -57,8 +57,8 @@ export function applyLineRole(page: PageDraft, session: SessionDraft, at: number
 }
 
 export class SessionBodyReader {
-  readonly #page: PageDraft;
-  readonly #session: SessionDraft;
+  readonly #page: PageBuilder;
+  readonly #session: SessionBuilder;
   /** Below a list item, nested items that are nothing else are discussion points. */
   readonly #isItem: boolean;
   #field: LabelledField | "start" = "start";
@@ -70,7 +70,7 @@ export class SessionBodyReader {
   /** A citation that may continue on the next line. */
   #pending: { text: string; readonly line: number } | undefined;
 
-  constructor(page: PageDraft, session: SessionDraft, isItem = false) {
+  constructor(page: PageBuilder, session: SessionBuilder, isItem = false) {
     this.#page = page;
     this.#session = session;
     this.#isItem = isItem;

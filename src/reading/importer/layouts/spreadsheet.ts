@@ -1,7 +1,7 @@
 // Reads schedules saved or copied from a spreadsheet, with commas, semicolons or tabs between the cells.
 import Papa from "papaparse";
 import { containsOneDate, isOnlyDate } from "#reading/dates/dated-text";
-import type { PageDraft } from "../draft";
+import type { PageBuilder } from "../builders";
 import { cellLengthMax, cellTooLong, LimitError } from "../limits";
 import { columnKindOf } from "../text/column-names";
 import { valueToMarkdown } from "../text/markdown";
@@ -47,7 +47,7 @@ export function parseDelimitedRows(
 }
 
 /** Returns whether the page is a spreadsheet that holds a schedule. */
-export function readSpreadsheet(page: PageDraft, allowsUndated: boolean): boolean {
+export function readSpreadsheet(page: PageBuilder, allowsUndated: boolean): boolean {
   const declared = /^"?sep=(.)/.exec(page.line(0))?.[1];
   const parses = (declared === undefined ? ["\t", ";", ","] : [declared]).map(
     (delimiter) =>

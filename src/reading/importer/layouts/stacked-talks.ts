@@ -3,7 +3,7 @@
 import { isOnlyDate, isOnlyTime } from "#reading/dates/dated-text";
 import { isDayOff, namesOnlyOccasion } from "#reading/dates/no-meeting";
 import { startsWithChapter } from "../books/chapter-text";
-import type { PageDraft } from "../draft";
+import type { PageBuilder } from "../builders";
 import { isKnownTitle } from "../known-titles";
 import type { ColumnKind } from "../text/column-names";
 import { parseKnownLabel } from "../text/labels";
@@ -48,7 +48,7 @@ function isName({ text }: TalkLine): boolean {
 }
 
 /** Returns a date's lines, up to the next date or heading. Lines without gaps between them also end at a gap. */
-function linesBelow(page: PageDraft, from: number): readonly number[] {
+function linesBelow(page: PageBuilder, from: number): readonly number[] {
   const found: number[] = [];
   for (let at = from + 1; at < page.lines.length; at++) {
     const line = page.line(at);
@@ -61,7 +61,7 @@ function linesBelow(page: PageDraft, from: number): readonly number[] {
 }
 
 /** Sorts a date's lines into columns. The first two texts, which are the speaker and the title, are both "paper". */
-function talkAt(page: PageDraft, from: number): readonly TalkLine[] | undefined {
+function talkAt(page: PageBuilder, from: number): readonly TalkLine[] | undefined {
   const below = linesBelow(page, from);
   const isOtherLayout = (at: number): boolean => {
     const text = contentOf(page.line(at));
@@ -83,7 +83,7 @@ function talkAt(page: PageDraft, from: number): readonly TalkLine[] | undefined 
 const textsOf = (lines: readonly TalkLine[]): readonly TalkLine[] => lines.filter(({ column }) => column === "paper");
 
 /** Returns the talks by their first line, or none unless most dates have a speaker and a title below them. */
-export function findStackedTalks(page: PageDraft, from: number): ReadonlyMap<number, StackedTalk> {
+export function findStackedTalks(page: PageBuilder, from: number): ReadonlyMap<number, StackedTalk> {
   const talks = page.lines.flatMap((line, at) => (at >= from && isDateLine(line) ? [talkAt(page, at) ?? []] : []));
   const pairs = talks.map(textsOf).filter(({ length }) => length === 2);
   const [first = 0, second = 0] = [0, 1].map((nth) => pairs.filter((pair) => pair[nth] && isName(pair[nth])).length);
@@ -110,7 +110,7 @@ export function findStackedTalks(page: PageDraft, from: number): ReadonlyMap<num
 }
 
 /** Adds the talk's session, and returns the index after its lines. */
-export function readStackedTalk(page: PageDraft, from: number, { lines, isGuess }: StackedTalk): number {
+export function readStackedTalk(page: PageBuilder, from: number, { lines, isGuess }: StackedTalk): number {
   const to = (lines.at(-1)?.at ?? from) + 1;
   const session = page.addSession("", from, to);
   const hasSpeaker = lines.some(({ column, text }) => column === "presenter" && !isDayOff(stripMarkup(text)));

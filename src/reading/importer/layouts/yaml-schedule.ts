@@ -1,7 +1,7 @@
 // Reads the YAML or JSON data files of static site generators. Each list of entries is read as a table.
 import { isMap, isScalar, isSeq, LineCounter, parseDocument, type YAMLMap, type YAMLSeq } from "yaml";
 import { indentOf } from "#base/text";
-import type { PageDraft } from "../draft";
+import type { PageBuilder } from "../builders";
 import { escapeLinkTarget } from "../text/links";
 import { valueToMarkdown } from "../text/markdown";
 import { inferColumns, isScheduleTable, type SourceTable } from "./columns";
@@ -14,7 +14,7 @@ const quoted = /^([ -]*\w[\w-]*: +)(?:"(?:[^"\\]|\\[^])*"|'(?:[^']|'')*')(?= *(?
 const decoration = /^(?:photo|image|img|picture|avatar|icon|logo)(?:[_-]?(?:url|path))?$/i;
 
 /** Reads the lines from `from` up to `to`, and returns whether they held a schedule. */
-export function readYamlSchedule(page: PageDraft, from: number, to: number, allowsUndated: boolean): boolean {
+export function readYamlSchedule(page: PageBuilder, from: number, to: number, allowsUndated: boolean): boolean {
   const lines = page.lines.slice(from, to);
   const first = lines.find((line) => !/^\s*(?:#.*|-{3})?$/.test(line)) ?? "";
   // Markdown often parses as YAML too, so only a file that starts like a data file is reported as broken.
@@ -51,7 +51,7 @@ export function readYamlSchedule(page: PageDraft, from: number, to: number, allo
 }
 
 /** Lines between the lists may give the title of the season, or the year of a term. */
-function readOutside(page: PageDraft, at: number, hasTerms: boolean): void {
+function readOutside(page: PageBuilder, at: number, hasTerms: boolean): void {
   const [, key = "", value] = /^\s*(?:-\s+)?"?([\w-]+)"?:\s*["']?(.*?)["']?,?\s*$/.exec(page.line(at)) ?? [];
   const isTerm =
     (hasTerms || /^(?:term|semester|season|year|quarter)$/i.test(key)) && /(?:19|20)\d{2}/.test(value ?? "");
@@ -63,7 +63,7 @@ function readOutside(page: PageDraft, at: number, hasTerms: boolean): void {
 }
 
 type Entry = YAMLMap | YAMLSeq;
-type Search = { lineOf: (offset: number) => number; isWanted: (table: SourceTable) => boolean; page: PageDraft };
+type Search = { lineOf: (offset: number) => number; isWanted: (table: SourceTable) => boolean; page: PageBuilder };
 
 /** Returns the innermost lists that have dates, or else the outermost that pass `isWanted`. */
 function tablesIn(node: unknown, search: Search): readonly SourceTable[] {

@@ -13,13 +13,13 @@ import { lineShape } from "./similar";
 import type { ValueField } from "./text/labels";
 import type { SourceLine } from "./text/pipe-table";
 
-export class PageDraft {
+export class PageBuilder {
   readonly lines: readonly string[];
   readonly sourceLines: readonly SourceLine[];
-  readonly notes: readonly { isKept: boolean; session?: SessionDraft }[];
+  readonly notes: readonly { isKept: boolean; session?: SessionBuilder }[];
   readonly corrections: Corrections;
   readonly fences: ReturnType<typeof findKeptLineFences>;
-  readonly sessions: SessionDraft[] = [];
+  readonly sessions: SessionBuilder[] = [];
   readonly tables: PageTable[] = [];
   /** The season's own text, and its lines that fit nowhere. */
   readonly text: string[] = [];
@@ -77,16 +77,16 @@ export class PageDraft {
   }
 
   /** Starts a session that owns the lines from `from` up to `to`. */
-  addSession(title: string, from: number, to = from + 1): SessionDraft {
+  addSession(title: string, from: number, to = from + 1): SessionBuilder {
     if (this.sessions.length >= sessionsMax) throw new LimitError(tooManySessions);
-    const session = new SessionDraft(this, title);
+    const session = new SessionBuilder(this, title);
     for (let at = from; at < to; at++) session.claim(at);
     this.sessions.push(session);
     return session;
   }
 
   /** Returns the other sessions that start on the same line, as those in one week of a calendar do. */
-  sharing(session: SessionDraft): readonly SessionDraft[] {
+  sharing(session: SessionBuilder): readonly SessionBuilder[] {
     const at = this.sessions.indexOf(session);
     const isSharing = (index: number): boolean =>
       index in this.sessions && this.sessions[index]?.lines[0] === session.lines[0];
@@ -114,7 +114,7 @@ export class PageDraft {
   }
 }
 
-export class SessionDraft {
+export class SessionBuilder {
   /** Empty if the page gives none. */
   title: string;
   /** A name such as "Week 3", used unless the session has exactly one main reading to be named after. */
@@ -150,9 +150,9 @@ export class SessionDraft {
   readonly record: string[] = [];
   /** How many headings with a year precede the session. */
   part: number;
-  readonly #page: PageDraft;
+  readonly #page: PageBuilder;
 
-  constructor(page: PageDraft, title: string) {
+  constructor(page: PageBuilder, title: string) {
     this.#page = page;
     this.part = page.years.length;
     this.points = new DiscussionPointReader((at) => page.keep(at));

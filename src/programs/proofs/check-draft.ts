@@ -5,21 +5,26 @@ import { uniqueBy } from "#base/maps";
 import { traceHash } from "#simulator/kernel/recording";
 import { describeError, isSourceError } from "#simulator/lab-kit/source-error";
 import type { UserLab } from "#simulator/lab-kit/user-lab";
-import { type DraftProgress, type DraftReport, type NarratedScene, unrunnable } from "#reading/model/draft-report";
+import {
+  type DraftedLabProgress,
+  type DraftedLabReport,
+  type NarratedScene,
+  unrunnable,
+} from "#reading/model/drafted-lab-report";
 import type { Scene } from "#reading/model/scene";
 import { checkRuns } from "./draft-runs";
 import { checkScene, missingSwitches } from "./draft-scenes";
 import { searchDraft } from "./draft-search";
 import { playScenario } from "./played-draft";
 
-const failure = (thrown: unknown): DraftReport =>
+const failure = (thrown: unknown): DraftedLabReport =>
   unrunnable(`The simulation does not run: ${isSourceError(thrown) ? describeError(thrown) : errorMessage(thrown)}`);
 
 /** Yields often, so that a watchdog can tell a long check from a hang. Never throws, even if `load` does. */
-export function* checkDraft(
+export function* checkDraftedLab(
   load: () => UserLab,
   scenes: readonly Scene[],
-): Generator<DraftProgress, DraftReport, void> {
+): Generator<DraftedLabProgress, DraftedLabReport, void> {
   let lab: UserLab | undefined;
   try {
     lab = load();
@@ -40,7 +45,7 @@ export function* checkDraft(
 const scenarioHashes = (lab: UserLab): string =>
   lab.scenarios.map((scenario) => traceHash(playScenario(lab, scenario).run)).join();
 
-function* checkLoaded(lab: UserLab, scenes: readonly Scene[]): Generator<DraftProgress, DraftReport, void> {
+function* checkLoaded(lab: UserLab, scenes: readonly Scene[]): Generator<DraftedLabProgress, DraftedLabReport, void> {
   const runsAtFirst = scenarioHashes(lab);
   const { findings: searched, counterexamples, ...facts } = yield* searchDraft(lab);
   const inRuns = yield* checkRuns(lab, counterexamples, searched.length === 0);

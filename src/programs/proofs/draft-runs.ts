@@ -15,7 +15,7 @@ import { openScenario } from "#simulator/lab-kit/settings";
 import { describeError } from "#simulator/lab-kit/source-error";
 import { diagramSourceOf } from "#simulator/lab-kit/story/diagram-of-run";
 import type { UserLab } from "#simulator/lab-kit/user-lab";
-import type { DraftFinding, DraftProgress } from "#reading/model/draft-report";
+import type { DraftedLabFinding, DraftedLabProgress } from "#reading/model/drafted-lab-report";
 import { type PlayedRun, playScenario, tell, tellInLine } from "./played-draft";
 
 /** Random runs end with whichever comes first: this many runs, or this many states that had not been drawn. */
@@ -27,7 +27,7 @@ export function* checkRuns(
   lab: UserLab,
   counterexamples: readonly PlayedRun[],
   isSafe: boolean,
-): Generator<DraftProgress, readonly DraftFinding[], void> {
+): Generator<DraftedLabProgress, readonly DraftedLabFinding[], void> {
   const problems = [...unsearchedPlayFaults(lab)];
   const scripted: PlayedRun[] = [];
   for (const scenario of lab.scenarios) {

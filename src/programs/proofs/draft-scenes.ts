@@ -8,7 +8,7 @@ import { captionAt, type Clip, restOf } from "#simulator/lab-kit/story/clip";
 import { diagramSourceOf } from "#simulator/lab-kit/story/diagram-of-run";
 import { describeEnding } from "#simulator/lab-kit/story/ending";
 import { firstMatchingSteps } from "#simulator/lab-kit/story/step-search";
-import type { DraftFinding, NarratedScene, ShownFrame } from "#reading/model/draft-report";
+import type { DraftedLabFinding, NarratedScene, ShownFrame } from "#reading/model/drafted-lab-report";
 import { labOf, type Scene, type Switch } from "#reading/model/scene";
 import { allMarks } from "#simulator/views/diagram/board/tree";
 import { tell, tellInLine } from "./played-draft";
@@ -18,7 +18,7 @@ import { cueFaults, keepFaults, phraseFaults } from "./phrase-faults";
 import { labelsIn } from "./transcript";
 
 interface CheckedScene {
-  readonly findings: readonly DraftFinding[];
+  readonly findings: readonly DraftedLabFinding[];
   readonly narration: NarratedScene;
 }
 
@@ -27,10 +27,10 @@ const unplayed = (...messages: readonly string[]): CheckedScene => ({
   narration: { steps: [], switches: [] },
 });
 
-const blocking = ({ message }: DraftFinding): DraftFinding => ({ message });
-const cosmetic = ({ message }: DraftFinding): DraftFinding => ({ message, isCosmetic: true });
+const blocking = ({ message }: DraftedLabFinding): DraftedLabFinding => ({ message });
+const cosmetic = ({ message }: DraftedLabFinding): DraftedLabFinding => ({ message, isCosmetic: true });
 
-export const missingSwitches = ({ id: lab, rules }: Lab, scenes: readonly Scene[]): readonly DraftFinding[] =>
+export const missingSwitches = ({ id: lab, rules }: Lab, scenes: readonly Scene[]): readonly DraftedLabFinding[] =>
   rules
     .filter(
       ({ id }) =>

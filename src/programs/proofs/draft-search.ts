@@ -20,7 +20,12 @@ import {
 import { faultNouns, safetyScope } from "#simulator/lab-kit/checks/search-scope";
 import type { Lab, ProtocolRule } from "#simulator/lab-kit/lab";
 import { noErrorsPropertyId } from "#simulator/lab-kit/user-lab";
-import type { CheckedRule, DraftFacts, DraftFinding, DraftProgress } from "#reading/model/draft-report";
+import type {
+  CheckedRule,
+  DraftedLabFacts,
+  DraftedLabFinding,
+  DraftedLabProgress,
+} from "#reading/model/drafted-lab-report";
 import { type PlayedRun, playScenario, tell, tellInLine } from "./played-draft";
 import { metered, OutOfWork } from "./metered-lab";
 
@@ -30,8 +35,8 @@ const callsMax = 12_000;
 
 type Invariant = NetworkProperty<unknown, unknown>;
 
-interface Searched extends Pick<DraftFacts, "promise" | "states" | "faults" | "rules"> {
-  readonly findings: readonly DraftFinding[];
+interface Searched extends Pick<DraftedLabFacts, "promise" | "states" | "faults" | "rules"> {
+  readonly findings: readonly DraftedLabFinding[];
   readonly counterexamples: readonly PlayedRun[];
 }
 
@@ -45,9 +50,9 @@ const unfinished = `The search did not finish, so nothing is proved. Give each i
 function* search(
   lab: Lab,
   setup: RunSetup,
-  stage: DraftProgress["stage"],
+  stage: DraftedLabProgress["stage"],
   until: string,
-): Generator<DraftProgress, SafetyResult | undefined, void> {
+): Generator<DraftedLabProgress, SafetyResult | undefined, void> {
   const searched = metered(
     withoutProperties(lab, ({ id, kind }) => kind === "reachable" && id !== until),
     callsMax,
@@ -65,7 +70,10 @@ function* search(
 }
 
 /** A scenario with every rule on usually reaches each goal, which saves a search. */
-function* unreachedGoals(lab: Lab, goals: readonly Invariant[]): Generator<DraftProgress, readonly string[], void> {
+function* unreachedGoals(
+  lab: Lab,
+  goals: readonly Invariant[],
+): Generator<DraftedLabProgress, readonly string[], void> {
   const verdicts = lab.scenarios
     .filter(({ off }) => off.length === 0)
     .flatMap((each) => playScenario(lab, each).run.verdicts());
@@ -80,7 +88,7 @@ function* unreachedGoals(lab: Lab, goals: readonly Invariant[]): Generator<Draft
   return problems;
 }
 
-export function* searchDraft(lab: Lab): Generator<DraftProgress, Searched, void> {
+export function* searchDraft(lab: Lab): Generator<DraftedLabProgress, Searched, void> {
   const smallest = modelCheckingSetup(lab);
   const { properties } = lab.build(smallest);
   const promise = properties.find(({ id, kind }) => kind === "always" && id !== noErrorsPropertyId);
@@ -157,7 +165,7 @@ function* failureWithout(
   lab: Lab,
   { id, broken }: ProtocolRule,
   promise: Invariant,
-): Generator<DraftProgress, PlayedRun | string, void> {
+): Generator<DraftedLabProgress, PlayedRun | string, void> {
   const kept = modelCheckingSetup(lab, broken);
   const setup = { ...kept, off: [id] };
   const result = yield* search(lab, setup, "rules", promise.id);

@@ -1,6 +1,6 @@
 // What a model is asked to simulate, and what comes of it.
 import type { TextSpan } from "../anchors/searchable-text";
-import type { DraftFacts } from "../model/draft-report";
+import type { DraftedLabFacts } from "../model/drafted-lab-report";
 import type { WrittenRemark } from "../remarks/remark";
 import type { CommentarySetting } from "./commentary-reply";
 
@@ -72,7 +72,7 @@ export interface DraftedSimulation {
   readonly departures: readonly Departure[];
   /** In the paper's order. */
   readonly remarks: readonly SimulatedRemark[];
-  readonly checked: Pick<DraftFacts, "promise" | "states" | "faults" | "rules">;
+  readonly checked: Pick<DraftedLabFacts, "promise" | "states" | "faults" | "rules">;
   readonly questions: readonly OpenQuestion[];
 }
 

@@ -1,9 +1,9 @@
 // The steps by which a model drafts a paper's simulation. It writes one, the draft is checked, and the findings go back
 // for repair. A second request then compares the draft with the paper, and its mends are checked in the same way.
-import type { DraftJob, DraftReport } from "../model/draft-report";
+import type { DraftedLabJob, DraftedLabReport } from "../model/drafted-lab-report";
 import type { SimulationOutcome, SimulationSubject } from "./simulation-draft";
 import {
-  type DraftParts,
+  type DraftedParts,
   noParts,
   readSimulationReply,
   replyText,
@@ -22,7 +22,7 @@ const reasonLengthMax = 240;
 /** Plain data. */
 export interface Drafting extends Feedback {
   readonly stage: "write" | "check" | "repair" | "review";
-  readonly parts: DraftParts;
+  readonly parts: DraftedParts;
   readonly repairs: number;
   readonly reviews: number;
   /** The code as the latest review left it. */
@@ -53,7 +53,7 @@ export type DraftingStep =
       /** Takes a reply that has ended. */
       readonly read: (reply: Received) => Drafting;
     }
-  | { readonly kind: "check"; readonly job: DraftJob; readonly read: (report: DraftReport) => Drafting }
+  | { readonly kind: "check"; readonly job: DraftedLabJob; readonly read: (report: DraftedLabReport) => Drafting }
   | { readonly kind: "done"; readonly outcome: SimulationOutcome };
 
 export function nextDraftingStep(subject: SimulationSubject, drafting: Drafting): DraftingStep {
@@ -96,7 +96,7 @@ function retried(
 }
 
 const unmended = "differed from the paper, and could not be mended";
-const isSame = (one: DraftParts, other: DraftParts): boolean => replyText(one) === replyText(other);
+const isSame = (one: DraftedParts, other: DraftedParts): boolean => replyText(one) === replyText(other);
 
 function afterDraft(before: Drafting, reply: SimulationReply): Drafting {
   const { refusal, isCutOff } = reply;

@@ -16,7 +16,7 @@ import type { SimulatedBlocks, SimulationSubject } from "./simulation-draft";
 import { fieldIn } from "./simulation-reply";
 
 /** A remark that has yet to be checked. */
-export interface DraftRemark {
+export interface DraftedRemark {
   readonly number: number;
   /** Undefined if the paper lacks its passage. */
   readonly span: TextSpan | undefined;
@@ -86,7 +86,7 @@ function quotationOf(passage: string, destination: string | undefined): string {
 }
 
 /** `source` starts with the remark's title. */
-export function readSimulatedRemark(number: number, source: string, subject: SimulationSubject): DraftRemark {
+export function readSimulatedRemark(number: number, source: string, subject: SimulationSubject): DraftedRemark {
   const { passages, labels, lab } = subject;
   // A step may have been wrapped.
   const [title = "", ...lines] = source.replaceAll(/\n {2,}(?![\d ])/g, " ").split("\n");

@@ -5,7 +5,7 @@ import { replySource } from "./reply-source";
 import type { Received } from "./task";
 
 /** A draft in the model's own words. A part that is missing is empty. */
-export interface DraftParts {
+export interface DraftedParts {
   readonly scope: string;
   readonly omissions: string;
   readonly source: string;
@@ -13,11 +13,11 @@ export interface DraftParts {
   readonly remarks: Readonly<Record<number, string>>;
 }
 
-export const noParts: DraftParts = { scope: "", omissions: "", source: "", remarks: {} };
+export const noParts: DraftedParts = { scope: "", omissions: "", source: "", remarks: {} };
 
 export interface SimulationReply {
   /** The parts that have arrived whole. */
-  readonly parts: DraftParts;
+  readonly parts: DraftedParts;
   /** Whether its remarks have no numbers, and so replace all earlier ones. */
   readonly isUnnumbered: boolean;
   readonly isCutOff: boolean;
@@ -95,7 +95,7 @@ export function readSimulationReply({ text, ending }: Received): SimulationReply
   };
 }
 
-export const withReply = (before: DraftParts, { parts, isUnnumbered }: SimulationReply): DraftParts => ({
+export const withReply = (before: DraftedParts, { parts, isUnnumbered }: SimulationReply): DraftedParts => ({
   scope: parts.scope || before.scope,
   omissions: parts.omissions || before.omissions,
   source: parts.source || before.source,
@@ -105,7 +105,7 @@ export const withReply = (before: DraftParts, { parts, isUnnumbered }: Simulatio
 });
 
 /** Writes a draft in the form of a reply. */
-export const replyText = ({ scope, omissions, source, remarks }: DraftParts): string =>
+export const replyText = ({ scope, omissions, source, remarks }: DraftedParts): string =>
   [
     `Scope: ${scope}\nOmissions: ${omissions}`,
     ...(source === "" ? [] : [`\`\`\`ts\n${source}\`\`\``]),

@@ -2,7 +2,7 @@
 // from the paper and the model's own draft alone.
 import { ellipsise } from "#base/text";
 import { markedWords } from "../guide-check/draft-sources";
-import type { DraftFacts, ShownFrame } from "../model/draft-report";
+import type { DraftedLabFacts, ShownFrame } from "../model/drafted-lab-report";
 import { lengthOf, type Stretch, stretchesOf, textOf } from "./paper-parts";
 import { evidenceRules, fitting, tagged, untranslatedRule, voice } from "./request";
 import type { SimulationSubject } from "./simulation-draft";
@@ -176,7 +176,7 @@ function frameText(name: string, frame: ShownFrame | undefined): string {
 }
 
 /** `numbers` has the number of each scene's remark. */
-function runsText(facts: DraftFacts, numbers: readonly number[], { passages }: SimulationSubject): string {
+function runsText(facts: DraftedLabFacts, numbers: readonly number[], { passages }: SimulationSubject): string {
   const { rules, scenes, states } = facts;
   const ofRules = rules.map((rule) => {
     const struck = markedWords(rule, passages);
@@ -193,7 +193,7 @@ function runsText(facts: DraftFacts, numbers: readonly number[], { passages }: S
 
 export interface ReviewedDraft {
   readonly draft: string;
-  readonly facts: DraftFacts;
+  readonly facts: DraftedLabFacts;
   /** The number of each scene's remark. */
   readonly numbers: readonly number[];
   readonly feedback: Feedback;

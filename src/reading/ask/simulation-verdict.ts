@@ -3,14 +3,20 @@ import { collapseWhitespace, ellipsise, formatCount, lettersAndDigits } from "#b
 import { draftSourceFindings } from "../guide-check/draft-sources";
 import { anchorProblems } from "../guide-check/remark-anchors";
 import { SourcePaper } from "../guide-check/source-paper";
-import type { CheckedRule, DraftFacts, DraftFinding, DraftJob, DraftReport } from "../model/draft-report";
+import type {
+  CheckedRule,
+  DraftedLabFacts,
+  DraftedLabFinding,
+  DraftedLabJob,
+  DraftedLabReport,
+} from "../model/drafted-lab-report";
 import { inertLine, withoutInvisibles } from "../model/inert-text";
 import type { LabRegistry, Reading } from "../model/session";
 import { parseRemarks } from "../remarks/parse-remarks";
 import { commentaryReading } from "../remarks/remark";
 import type { Departure, DraftedSimulation, OpenQuestion, SimulationSubject } from "./simulation-draft";
-import { type DraftRemark, readSimulatedRemark, remarkMarkdown } from "./simulation-remarks";
-import type { DraftParts } from "./simulation-reply";
+import { type DraftedRemark, readSimulatedRemark, remarkMarkdown } from "./simulation-remarks";
+import type { DraftedParts } from "./simulation-reply";
 
 export interface Verdict {
   readonly findings: readonly string[];
@@ -18,7 +24,7 @@ export interface Verdict {
   /** Set if there are no findings. `numbers` has the number of each scene's remark. */
   readonly passed?: {
     readonly simulation: DraftedSimulation;
-    readonly facts: DraftFacts;
+    readonly facts: DraftedLabFacts;
     readonly numbers: readonly number[];
   };
 }
@@ -66,8 +72,8 @@ const questionOf = ({ id, title, counterexample }: CheckedRule): OpenQuestion =>
 /** Returns the job that runs a draft, and a function that judges the draft from that job's report. */
 export function prepareCheck(
   subject: SimulationSubject,
-  parts: DraftParts,
-): { readonly job: DraftJob; readonly judge: (report: DraftReport) => Verdict } {
+  parts: DraftedParts,
+): { readonly job: DraftedLabJob; readonly judge: (report: DraftedLabReport) => Verdict } {
   const { lab, title } = subject;
   const all = Object.entries(parts.remarks).map(([number, text]) => readSimulatedRemark(Number(number), text, subject));
   const remarks = all.toSorted((one, other) => (one.span?.start ?? 0) - (other.span?.start ?? 0));
@@ -79,19 +85,19 @@ export function prepareCheck(
   };
   const reading: Reading = { id: commentaryReading, title, role: "primary", kind: "paper", authors: [], line: 0 };
   const parsed = parseRemarks(source, reading, { groups: [], registry, home: () => undefined });
-  const remarkAt = (line: number): DraftRemark | undefined =>
+  const remarkAt = (line: number): DraftedRemark | undefined =>
     remarks.findLast((_, at) => written.slice(0, at).join("").split("\n").length - 1 <= line);
   const numbers = parsed.remarks.map(({ id }) => remarkAt(parsed.lines.get(id)?.cue ?? 0)?.number ?? 0);
 
-  const judge = ({ findings: inRuns, facts }: DraftReport): Verdict => {
+  const judge = ({ findings: inRuns, facts }: DraftedLabReport): Verdict => {
     const paper = new SourcePaper(subject);
     const about = (number: number | undefined, message: string): string =>
       number === undefined ? message : `Remark ${number}: ${message}`;
-    const found: readonly DraftFinding[] = [
+    const found: readonly DraftedLabFinding[] = [
       ...inRuns,
       ...(facts ? draftSourceFindings(lab, facts, { ...parsed, source }, paper) : []),
     ];
-    const messagesOf = (some: readonly DraftFinding[]): readonly string[] =>
+    const messagesOf = (some: readonly DraftedLabFinding[]): readonly string[] =>
       some.map(({ scene, message }) => about(scene === undefined ? undefined : numbers[scene], message));
     const inText = [...parsed.problems, ...anchorProblems(parsed, reading, paper)].map(({ line, message }) =>
       about(
@@ -121,8 +127,8 @@ export function prepareCheck(
 }
 
 function formFindings(
-  { scope, omissions, source, remarks }: DraftParts,
-  facts: DraftFacts | undefined,
+  { scope, omissions, source, remarks }: DraftedParts,
+  facts: DraftedLabFacts | undefined,
 ): readonly string[] {
   const count = Object.keys(remarks).length;
   const { simplifications = [], rules = [] } = facts ?? {};
@@ -151,7 +157,7 @@ function formFindings(
 /** Returns a noun phrase that can follow a verb. */
 const phraseOf = (field: string): string => plainLine(field.replaceAll(/[`*]|\.$/g, ""), fieldLengthMax);
 
-function finished(parts: DraftParts, remarks: readonly DraftRemark[], facts: DraftFacts): DraftedSimulation {
+function finished(parts: DraftedParts, remarks: readonly DraftedRemark[], facts: DraftedLabFacts): DraftedSimulation {
   const { promise, states, faults, rules } = facts;
   const departures = facts.simplifications.flatMap((each) => departureOf(each) ?? []);
   const questions = rules.filter(({ isAdded }) => isAdded).map(questionOf);

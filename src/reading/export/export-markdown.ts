@@ -21,7 +21,7 @@ import type { ExportContent, PictureReference } from "../render/printable";
 import { escapeRawHtml } from "../markdown/raw-html";
 import { labelledLinks } from "../page/reading-links";
 import { escapeMarkdown } from "../markdown/text-as-markdown";
-import { draftCaveat, draftLabel } from "../model/draft-mark";
+import { draftedCaveat, draftedLabel } from "../model/drafted";
 import { isCastFence, plainText } from "../markdown/blocks-plugin";
 import { cueLinkOf } from "../scenes/find-scenes";
 import { parseCue, parseSceneOptions } from "../scenes/scene-syntax";
@@ -57,7 +57,7 @@ export function renderMarkdownExport(
     `# ${escapeMarkdown(session.title)}`,
     renderHeader(season, session, options.locale),
     escapeMarkdown(session.standfirst ?? ""),
-    session.drafted ? `**${draftLabel}.** ${draftCaveat}` : "",
+    session.drafted ? `**${draftedLabel}.** ${draftedCaveat}` : "",
     renderReadings(session.readings, options.content),
     renderBody(season, session, { ...options, context, below }),
     ...(unplaced.length === 0 ? [] : ["## My notes", ...unplaced.map(renderNote)]),

@@ -2,7 +2,7 @@
 import { lettersAndDigits } from "#base/text";
 import type { TextSpan } from "../anchors/searchable-text";
 import { readLinks } from "../markdown/inline-model";
-import type { CheckedRule, DraftFacts, DraftFinding } from "../model/draft-report";
+import type { CheckedRule, DraftedLabFacts, DraftedLabFinding } from "../model/drafted-lab-report";
 import { literalCode } from "../model/inert-text";
 import type { PassageFinder } from "../papers/passages";
 import { SentenceFinder } from "../papers/sentence-finder";
@@ -31,10 +31,10 @@ export function markedWords(rule: CheckedRule, passages: PassageFinder): string 
 /** A finding's `scene` is the index of its remark. `lab` is the simulation's id. */
 export function draftSourceFindings(
   lab: string,
-  { rules, scenes }: DraftFacts,
+  { rules, scenes }: DraftedLabFacts,
   text: RemarksText,
   paper: SourcePaper,
-): readonly DraftFinding[] {
+): readonly DraftedLabFinding[] {
   const shown = lettersAndDigits(JSON.stringify(scenes));
   const lines = text.source.split("\n");
   const inRemarks = text.remarks.flatMap((remark, scene) => {
@@ -48,11 +48,11 @@ export function draftSourceFindings(
   return [...rules.flatMap((rule) => missingMark(rule, paper.passages) ?? []), ...inRemarks];
 }
 
-function missingMark({ id, mark }: CheckedRule, passages: PassageFinder): DraftFinding | undefined {
+function missingMark({ id, mark }: CheckedRule, passages: PassageFinder): DraftedLabFinding | undefined {
   if (!mark) return undefined;
   const { phrase, restated } = mark;
   const finder = new SentenceFinder(passages);
-  const refuse = (field: string, words: string | undefined, fault: string): DraftFinding => ({
+  const refuse = (field: string, words: string | undefined, fault: string): DraftedLabFinding => ({
     message: `In the “inPaper” of the rule “${id}”, the ${field} “${words}” ${fault}. Copy plain words exactly.`,
   });
   if (!finder.find(phrase)) return refuse("phrase", phrase, "is not in the paper exactly once");
@@ -71,7 +71,7 @@ function misplacedMark(
   rule: CheckedRule,
   { scene, fragments }: Remark,
   passages: PassageFinder,
-): DraftFinding | undefined {
+): DraftedLabFinding | undefined {
   const { sentence } = scene.switches.find(({ id }) => id === rule.id) ?? {};
   const passage = sentence === undefined ? undefined : locatePassage(fragments, passages)?.span;
   const marked = passage ? markedSpans(rule, passages) : [];
@@ -88,13 +88,13 @@ function misplacedMark(
 }
 
 /** A quotation or a number that the paper lacks may come from the runs, whose letters and digits are in `shown`. */
-function proseFindings(markdown: string, shown: string, paper: SourcePaper): readonly DraftFinding[] {
+function proseFindings(markdown: string, shown: string, paper: SourcePaper): readonly DraftedLabFinding[] {
   const reading = "paper";
   const claims = passagesOf(markdown, reading).flatMap((passage) => {
     // `checkPassage` takes a link that it does not know for a citation of another work.
     const links = passage.links.filter(({ href }) => !href.startsWith(evidenceScheme));
     return checkPassage({ ...passage, links }, new Map([[reading, paper]])).flatMap(
-      ({ problem, start, end }): DraftFinding | [] => {
+      ({ problem, start, end }): DraftedLabFinding | [] => {
         if (!problem) return [];
         const { message, severity, isAbsent } = problem;
         if (isAbsent && shown.includes(lettersAndDigits(passage.text.slice(start, end)))) return [];

@@ -1,6 +1,6 @@
 // A meeting's agenda, as the session's header, the meeting view and the website all show it.
 import { memoize, uniqueBy } from "#base/maps";
-import type { Drafted } from "../model/draft-mark";
+import type { Drafted } from "../model/drafted";
 import { outlineOf } from "../path/outline";
 import type { QuestionRun, Scene } from "../model/scene";
 import { proposalsTitle } from "../session/parse-check";

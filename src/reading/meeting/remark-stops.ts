@@ -1,6 +1,6 @@
 // Turns a paper's remarks into stops. The room sees the question beside its passage, then the answer beside its
 // picture, and then what each of its switches breaks.
-import { draftLabel } from "../model/draft-mark";
+import { draftedLabel } from "../model/drafted";
 import { type QuestionRun, runOfScene } from "../model/scene";
 import { remarkStopId } from "../path/talk";
 import { locateRemarks } from "../remarks/locate-remarks";
@@ -27,7 +27,7 @@ interface RemarkMaterial {
 
 /** A drafted remark often has no picture but its worked example. */
 function exampleHtml(remark: Remark): string {
-  const steps = remark.isDraft && !movesPicture(remark) ? remark.walkthrough : [];
+  const steps = remark.isDrafted && !movesPicture(remark) ? remark.walkthrough : [];
   return steps.length === 0 ? "" : `<ol>${steps.map(({ html }) => `<li>${unlinked(html)}</li>`).join("")}</ol>`;
 }
 
@@ -50,7 +50,7 @@ export function remarkStops(
       text: scene.headline,
       answerHtml: paragraphs.map((html) => `<p>${unlinked(html)}</p>`).join("") + exampleHtml(remark),
       passage: spot ? undefined : quotationOf(fragments),
-      ...(remark.isDraft && { isDraft: remark.isDraft }),
+      ...(remark.isDrafted && { isDrafted: remark.isDrafted }),
     };
     const { id, text } = question;
     const label = scene.switches.length > 0 ? "A rule to break" : "A hard passage";
@@ -65,7 +65,7 @@ export function remarkStops(
       passageSpot,
       run: runOfScene(scene),
       remark,
-      ...(hasPersonalRemarks && { isPersonal: true, text: `${text} (${draftLabel.toLowerCase()})` }),
+      ...(hasPersonalRemarks && { isPersonal: true, text: `${text} (${draftedLabel.toLowerCase()})` }),
     };
   });
 }
@@ -91,10 +91,10 @@ export function repeatsQuestion({ scene }: Remark, questions: readonly { readonl
  * A switch gives the room the most to do, followed by a picture. A walkthrough marks a hard passage. A drafted remark's
  * picture is usually just a figure of the paper, so its run counts for more.
  */
-const rankOf = ({ scene: { switches, cue }, walkthrough, isDraft }: Remark): number =>
+const rankOf = ({ scene: { switches, cue }, walkthrough, isDrafted }: Remark): number =>
   4 * Number(switches.length > 0) +
   2 * Number(cue.kind !== "title") +
-  2 * Number(isDraft === true && cue.kind === "run") +
+  2 * Number(isDrafted === true && cue.kind === "run") +
   Number(walkthrough.length > 0);
 
 /** Returns the `count` best public remarks, in order. Among equals, it prefers the first of each section. */

@@ -10,7 +10,7 @@ import { parseMarkdown, renderInlineMarkdown, renderMarkdown } from "../render/m
 import { replaceSpans } from "../markdown/spans";
 import { findLocationMentions } from "../papers/location";
 import { canonicalFloatName } from "../papers/reference";
-import { draftFlag } from "../model/draft-mark";
+import { draftedFlag } from "../model/drafted";
 import { outlineOf } from "../path/outline";
 import { hasGuide } from "../path/path";
 import { lendersTo } from "../session/guide-folder";
@@ -131,7 +131,7 @@ function guideOf(session: Session, reading: Reading, registry: LabRegistry): Age
   const pointsHtml = points.map((point) => unlinked(renderInlineMarkdown(withoutLinks(point), contextOf(registry))));
   const author = sources.find(({ session: source, listed }) => listed?.recap ?? source.recap)?.session ?? session;
   return {
-    design: scene && hasArticle ? { scene: { ...scene, switches: [] }, pointsHtml, ...draftFlag(author) } : undefined,
+    design: scene && hasArticle ? { scene: { ...scene, switches: [] }, pointsHtml, ...draftedFlag(author) } : undefined,
     figures: [...new Set(cited)].toSorted((one, other) => countOf(other) - countOf(one)),
     sectionRuns: (readings.find(({ id }) => id === reading.id)?.steps ?? []).flatMap(({ number, lab }) =>
       number !== undefined && lab?.scenario !== undefined ? { place: `§${number}`, target: lab } : [],
@@ -159,7 +159,7 @@ function withParts(question: AgendaQuestion, session: Session, registry: LabRegi
       source === session ? id === question.id : questionKey(text) === questionKey(question.text),
     );
     if (!point) continue;
-    const draft = isFromMember(question) ? {} : draftFlag(source);
+    const draft = isFromMember(question) ? {} : draftedFlag(source);
     return {
       ...question,
       ...draft,

@@ -14,7 +14,7 @@ import { isEvaluation } from "../papers/suggested-plan";
 import { askedOf } from "../path/steps";
 import { paperStopId } from "../path/talk";
 import type { SavedAnswer } from "../model/asked-question";
-import type { Drafted } from "../model/draft-mark";
+import type { Drafted } from "../model/drafted";
 import { type Brief, doubtLabel, type Remark } from "../remarks/remark";
 import { bestRemarks, remarkStops, repeatsQuestion } from "./remark-stops";
 import { type Casts, type QuestionRun, runOfScene, type Switch } from "../model/scene";
@@ -373,7 +373,7 @@ function briefStops(
   evidence: Stop | undefined,
 ): Partial<Record<"summary" | "doubts", Stop>> {
   if (!brief || brief.isPrivate) return {};
-  const draft = brief.isDraft && { isDraft: brief.isDraft };
+  const draft = brief.isDrafted && { isDrafted: brief.isDrafted };
   // A stop is accepted by its id, so a personal one cannot share that with another paper's or with a standard question.
   const personal = (name: string) =>
     hasPersonalRemarks && ({ isPersonal: true, id: paperStopId(reading, name) } as const);

@@ -48,7 +48,7 @@ export function composePage(full: FullPath, record: ReaderRecord): Path {
     steps: [...shown.filter(({ part }) => part !== "check"), ...discussion, ...checks, readyStep],
     picture: omitted.size === 0 ? full.picture : readings.find(({ picture }) => picture)?.picture,
     recapHtml: [...new Set(recap.filter(isChosen).map(({ html }) => html))],
-    ...(recap.filter(isChosen).some(({ isDraft }) => isDraft) && { isRecapDraft: true }),
+    ...(recap.filter(isChosen).some(({ isDrafted }) => isDrafted) && { isRecapDraft: true }),
     objections: uniqueBy(full.objections.filter(isChosen), ({ title }) => title),
     suggestions: withoutRepeats(full.suggestions.filter(isChosen)),
     exercises: withoutRepeats(full.exercises.filter(isChosen)),

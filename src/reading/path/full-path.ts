@@ -1,7 +1,7 @@
 // Gathers everything that a session's path can show. Each part comes from the session's own file, or else from the
 // first of the paper's borrowed guides that has it.
 import { hashText } from "../hash";
-import { type Drafted, draftFlag } from "../model/draft-mark";
+import { type Drafted, draftedFlag } from "../model/drafted";
 import { listingsOf } from "../papers/pdf-url";
 import { hasArticle, lendersTo } from "../session/guide-folder";
 import { remarksSourceOf } from "../session/remarks-file";
@@ -64,11 +64,11 @@ export function fullPath(session: Session, renderer: GuideRenderer = withoutText
   const main = mainReadings(session);
   const owner = main.length === 1 ? main[0]?.id : undefined;
   const teachings = [
-    renderTeaching({ ...teachingOf(session), ...draftFlag(session) }, renderer, owner),
+    renderTeaching({ ...teachingOf(session), ...draftedFlag(session) }, renderer, owner),
     ...guides.flatMap(({ own, loans }) =>
       loans.map(({ source, lent }, at) => {
         const earlier = [own, ...loans.slice(0, at).map((loan) => loan.lent)];
-        const teaching = { ...borrowedTeaching(lent, earlier), ...draftFlag(source.session) };
+        const teaching = { ...borrowedTeaching(lent, earlier), ...draftedFlag(source.session) };
         return renderTeaching(teaching, renderer, own.reading.id, source);
       }),
     ),
@@ -221,7 +221,7 @@ function renderTeaching(
     (item: Item) =>
     (text: string): string =>
       renderer.inline(text, source ? owner : item.reading, source);
-  const draft: Drafted = teaching.isDraft ? { isDraft: true } : {};
+  const draft: Drafted = teaching.isDrafted ? { isDrafted: true } : {};
   const origin = (item: Item) => ({ reading: readingOf(item), ...draft, ...(source && { isBorrowed: true }) });
   const renderPoint = (point: Teaching["recap"][number]) => ({
     html: htmlOf(point)(point.text),
@@ -338,7 +338,7 @@ function renderPlan(
     return withGuidePassages(
       renderReadSteps(reading, (text) => renderer.inline(text, paper)).map((step) => ({
         ...step,
-        ...draftFlag(session),
+        ...draftedFlag(session),
       })),
       session,
       reading.id,
@@ -347,7 +347,7 @@ function renderPlan(
   const steps = renderReadSteps({ ...reading, plan }, (text) => renderer.inline(text, reading.id, source));
   return withGuidePassages(steps, source.session, lent.reading.id).map(({ passages, ...step }) => ({
     ...step,
-    ...draftFlag(source.session),
+    ...draftedFlag(source.session),
     isBorrowed: true,
     ...(passages && {
       passages: passages.map((each) => ({ ...each, html: renderer.excerpt(each.anchor, source) })),

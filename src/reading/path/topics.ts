@@ -2,7 +2,7 @@
 import { questionKey } from "../model/question-key";
 import { guideAuthor, isFromMember } from "../model/point-header";
 import type { BorrowedGuide, DiscussionPoint, Session } from "../model/session";
-import { draftFlag } from "../model/draft-mark";
+import { draftedFlag } from "../model/drafted";
 import { lentGuide } from "./guide";
 import { type GroupQuestion, membersTopic, type Topic } from "./path";
 
@@ -30,7 +30,7 @@ export function topicsOf(session: Session, excerpt: Excerpt): readonly Topic[] {
     { ...membersTopic, questions: points.filter(isFromMember).map(toQuestion) },
     ...groups.map(({ id, title, reading, credit }): Topic => {
       const questions = points.filter((point) => point.group === id && !isFromMember(point)).map(toQuestion);
-      return { title, source: "session", credit, reading, questions, ...draftFlag(session) };
+      return { title, source: "session", credit, reading, questions, ...draftedFlag(session) };
     }),
     ...lent.map(({ topic, source }) => ({
       ...topic,
@@ -51,7 +51,7 @@ function lentTopics(source: BorrowedGuide): readonly Topic[] {
     .map((group): Topic => ({
       title: group.title,
       source: "guide",
-      ...draftFlag(source.session),
+      ...draftedFlag(source.session),
       reading: source.reading,
       questions: points.filter((point) => point.group === group.id),
     }));

@@ -1,6 +1,6 @@
 // Returns the remarks on a session's reading, for the editor and the website alike.
 import type { MarkdownContext, UrlFor } from "../render/markdown-context";
-import { draftFlag } from "../model/draft-mark";
+import { draftedFlag } from "../model/drafted";
 import { borrowedCue } from "../path/full-path";
 import { borrowedContext, fileContext } from "../path/render-path";
 import { readSteps } from "../path/steps";
@@ -51,7 +51,7 @@ export function renderRemarks(subject: Subject, registry: LabRegistry, urlFor?: 
   const context = { ...contextOf(subject, source, registry), urlFor };
   const { remarks: written, brief, casts } = parseFile(source, context);
   const steps = readSteps(source.reading).map(({ id }) => id);
-  const draft = draftFlag(source.guide?.session ?? subject.session);
+  const draft = draftedFlag(source.guide?.session ?? subject.session);
   const remarks = written
     .map((remark) => ({ ...remark, ...draft }))
     .toSorted((one, other) => steps.indexOf(one.step) - steps.indexOf(other.step));

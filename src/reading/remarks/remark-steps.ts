@@ -20,13 +20,13 @@ export function stepFinder<Step extends Pick<ReadStep, "number" | "title">>(
 const versionsOf = memoize((remark: Remark) => new Map([[remark.step, remark]]));
 
 export function fittedToPlan(all: Remarks, steps: readonly ReadStep[], passages: PassageFinder | undefined): Remarks {
-  if (!all.remarks.some(({ isDraft }) => isDraft)) return all;
+  if (!all.remarks.some(({ isDrafted }) => isDrafted)) return all;
   const stepAt = passages && stepFinder(steps, passages);
   let step = steps[0];
   const remarks = all.remarks.map((remark) => {
     const line = passages && locatePassage(remark.fragments, passages)?.firstLine;
     step = line === undefined ? (steps.find(({ id }) => id === remark.step) ?? step) : stepAt?.(line);
-    const id = (remark.isDraft && step?.id) || remark.step;
+    const id = (remark.isDrafted && step?.id) || remark.step;
     return getOrInsert(versionsOf(remark), id, () => ({ ...remark, step: id }));
   });
   return { ...all, remarks };

@@ -1,7 +1,7 @@
 // A remark is a scene whose passage is in the paper instead of in a guide. It is plain data, ready to be rendered.
 import { foldText } from "#base/text";
 import type { Casts, Scene } from "../model/scene";
-import type { Drafted } from "../model/draft-mark";
+import type { Drafted } from "../model/drafted";
 
 /** A few of the paper's words, by which a passage is found in the reader's copy. */
 export interface Fragment {

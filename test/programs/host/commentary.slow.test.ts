@@ -64,7 +64,7 @@ it("a shared commentary is the session's, is corrected in the group's file, and 
   const { call, filesWith } = await withCommentary({ user: agreeing });
   await call("shareCommentary", { reading });
   expect(filesWith("Why tide")).toEqual([expect.stringMatching(/^sessions\/(.+)\/remarks\/\1\.md$/)]);
-  expect((await call("remarks", { reading })).remarks.map(({ isDraft }) => isDraft)).toEqual([true, true]);
+  expect((await call("remarks", { reading })).remarks.map(({ isDrafted }) => isDrafted)).toEqual([true, true]);
   await call("deleteRemark", { reading, remark: "the-tide" });
   await expect(call("shareCommentary", { reading })).rejects.toThrow("already has remarks");
   expect([filesWith("Why tide"), filesWith("Why pier").length]).toEqual([[], 1]);

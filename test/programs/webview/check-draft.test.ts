@@ -1,6 +1,6 @@
 // The page's side of a draft's check: its progress, its watchdog and Stop. The worker is a stand-in.
 import { afterEach, beforeEach, expect, it, vi } from "vitest";
-import { checkDraft } from "#programs/webview/session/ask/check-draft";
+import { checkDraftedLab } from "#programs/webview/session/ask/check-draft";
 
 const { worker, stop, compileDraft } = vi.hoisted(() => ({
   worker: Object.assign(new EventTarget(), { postMessage: () => undefined }),
@@ -24,7 +24,7 @@ const progress = { kind: "progress", progress: { stage: "safety", states: 7 } };
 async function start() {
   const controller = new AbortController();
   const onProgress = vi.fn<() => void>();
-  const report = checkDraft({ lab: "sim", source: "", scenes: [] }, { signal: controller.signal, onProgress });
+  const report = checkDraftedLab({ lab: "sim", source: "", scenes: [] }, { signal: controller.signal, onProgress });
   await vi.advanceTimersByTimeAsync(0);
   return { controller, onProgress, report };
 }

@@ -82,7 +82,7 @@ describe("a reply", () => {
   it("becomes ordinary remarks, labelled as drafted, under their sections and at their passages", () => {
     const { remarks } = shown(fileOf(ferryReply));
     expect(remarks).toMatchObject([
-      { step: "read:own/1", isDraft: true, page: "1", scene: { headline: titles[0], cue: { kind: "title" } } },
+      { step: "read:own/1", isDrafted: true, page: "1", scene: { headline: titles[0], cue: { kind: "title" } } },
       { step: "read:own/2.1", scene: { cue: { kind: "paper", reading: "own", name: "Figure 1" } } },
       { step: "read:own/3", text: "The latency during a crossing." },
     ]);
@@ -94,7 +94,7 @@ describe("a reply", () => {
 
   it("links a claim only if the paper has its evidence", () => {
     const { brief } = shown(fileOf(ferryReply));
-    expect([brief?.isDraft, brief?.paragraphs.length]).toEqual([true, 4]);
+    expect([brief?.isDrafted, brief?.paragraphs.length]).toEqual([true, 4]);
     expect(brief?.paragraphs[0]).toContain('data-page="1" data-words="The log is divided into segments">Offices share');
     expect(brief?.paragraphs[3]).toMatch(/^<strong>What to doubt:<\/strong> [^<]*\(<em>not found in the paper/);
   });
@@ -269,7 +269,7 @@ describe("a shared commentary", () => {
     const published = (
       JSON.parse(readFileSync(join(out, "sessions/club/night.remarks.json"), "utf8")) as { r1: Remarks }
     ).r1;
-    expect([published.brief, ...published.remarks].map((each) => each?.isDraft)).toEqual([
+    expect([published.brief, ...published.remarks].map((each) => each?.isDrafted)).toEqual([
       true,
       ...hostileLines.map(() => true),
     ]);

@@ -1,11 +1,11 @@
 // A paper's simulation on its way from a model's replies, through the sandbox and the check, to the commentary's file.
 import { beforeAll, expect, it } from "vitest";
-import { checkDraft } from "#programs/proofs/check-draft";
+import { checkDraftedLab } from "#programs/proofs/check-draft";
 import { readCommentaryReply, writeRemark } from "#reading/ask/commentary-reply";
 import { type ConversationEvent, newConversation, update } from "#reading/ask/conversation";
 import { repairsMax } from "#reading/ask/simulation-recipe";
 import type { SimulationChange, SimulationProgress } from "#reading/ask/simulation-task";
-import { type DraftJob, type DraftReport, unrunnable } from "#reading/model/draft-report";
+import { type DraftedLabJob, type DraftedLabReport, unrunnable } from "#reading/model/drafted-lab-report";
 import { PassageFinder } from "#reading/papers/passages";
 import { withSimulation } from "#reading/remarks/commentary-simulation";
 import { locateRemarks } from "#reading/remarks/locate-remarks";
@@ -35,13 +35,13 @@ beforeAll(async () => {
   paper = { ...setting, title: tandemTitle, consentKey: "tandem", simulated: [], remarks };
 });
 
-const reports = new Map<string, DraftReport>();
+const reports = new Map<string, DraftedLabReport>();
 
 /** Does the work of the page's worker. A draft that comes back unchanged is not run again. */
-async function check({ lab, source, scenes }: DraftJob): Promise<DraftReport> {
-  const run = async (): Promise<DraftReport> => {
+async function check({ lab, source, scenes }: DraftedLabJob): Promise<DraftedLabReport> {
+  const run = async (): Promise<DraftedLabReport> => {
     const loaded = await sandboxedLabFrom({ [`${lab}.lab.ts`]: source }, lab);
-    const steps = checkDraft(() => loaded, scenes);
+    const steps = checkDraftedLab(() => loaded, scenes);
     for (let step = steps.next(); ; step = steps.next()) if (step.done) return step.value;
   };
   const key = JSON.stringify([source, scenes]);

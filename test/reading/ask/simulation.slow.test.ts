@@ -2,12 +2,12 @@
 // reply that otherwise passes.
 import { beforeAll, describe, expect, it } from "vitest";
 import { runToEnd } from "#base/generators";
-import { checkDraft } from "#programs/proofs/check-draft";
+import { checkDraftedLab } from "#programs/proofs/check-draft";
 import type { SimulationOutcome, SimulationSubject } from "#reading/ask/simulation-draft";
 import { nextDraftingStep, noDrafting } from "#reading/ask/simulation-recipe";
 import { lengthOfRequest, type Received } from "#reading/ask/task";
 import { readLinks } from "#reading/markdown/inline-model";
-import type { DraftJob, DraftReport } from "#reading/model/draft-report";
+import type { DraftedLabJob, DraftedLabReport } from "#reading/model/drafted-lab-report";
 import { PassageFinder } from "#reading/papers/passages";
 import { hasPrivateMarks } from "#reading/publishing/privacy";
 import { soundReview, tandemPdf, tandemReply, tandemSource, tandemTitle } from "#test/support/drafted-simulation";
@@ -33,11 +33,11 @@ beforeAll(async () => {
 });
 
 const limits = { room: 400_000, takesPictures: false };
-const reports = new Map<string, DraftReport>();
+const reports = new Map<string, DraftedLabReport>();
 
-function check(job: DraftJob): DraftReport {
+function check(job: DraftedLabJob): DraftedLabReport {
   const key = JSON.stringify(job);
-  const report = reports.get(key) ?? runToEnd(checkDraft(() => labFrom({ "own.lab.ts": job.source }), job.scenes));
+  const report = reports.get(key) ?? runToEnd(checkDraftedLab(() => labFrom({ "own.lab.ts": job.source }), job.scenes));
   reports.set(key, report);
   return report;
 }
@@ -355,7 +355,7 @@ it("reports a draft that exhausts the sandbox, and nothing else about it", async
     "Announce: (client, _, from) => (Array(1e8).fill(from), ",
   ]);
   const lab = await sandboxedLabFrom({ "own.lab.ts": source });
-  expect(runToEnd(checkDraft(() => lab, []))).toEqual({
+  expect(runToEnd(checkDraftedLab(() => lab, []))).toEqual({
     findings: [{ message: expect.stringMatching(/^The simulation does not run: .*memory/) }],
     facts: undefined,
   });

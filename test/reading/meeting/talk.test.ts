@@ -64,7 +64,7 @@ describe("the first order", () => {
 
   it("marks whatever has the commentary's words as personal and as drafted", () => {
     const worded = stops.filter(({ wordsHtml, question }) => wordsHtml ?? question?.answerHtml);
-    expect(worded.map((stop) => [stop.isPersonal, stop.isDraft ?? stop.question?.isDraft])).toEqual(
+    expect(worded.map((stop) => [stop.isPersonal, stop.isDrafted ?? stop.question?.isDrafted])).toEqual(
       Array.from({ length: 5 }, () => [true, true]),
     );
   });

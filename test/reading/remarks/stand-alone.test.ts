@@ -63,7 +63,7 @@ describe("the label “Drafted by an assistant”", () => {
       "remarks' stops": stops.flatMap(({ remark, question }) => (remark && question) ?? []),
       "other stops": stops.flatMap(({ remark, question, design }) => (remark ? [] : (question ?? design ?? []))),
     };
-    return Object.entries(parts).flatMap(([name, items]) => (items.some(({ isDraft }) => isDraft) ? name : []));
+    return Object.entries(parts).flatMap(([name, items]) => (items.some(({ isDrafted }) => isDrafted) ? name : []));
   };
 
   it("is on drafted remarks and their stops, and not on the built-in guide beside them", () => {

@@ -76,7 +76,7 @@ export function addPaperTools(server: McpServer, shared: SharedPapers, library: 
       "Checks a guide's format and its links into simulations, and looks up its sections, figures, quotations, numbers (also in drawings), plan and remarks in the shared paper. It does not prove the explanations right.",
     input: { file },
     annotations: readOnly,
-    run: (args) => checkDraft(args.file, shared),
+    run: (args) => checkDraftedGuide(args.file, shared),
   });
   addTool(server, {
     name: "proofread_guide",
@@ -126,7 +126,7 @@ async function listIdeas({ content, project }: SharedPaper): Promise<string> {
   return formatIdeas(ideas);
 }
 
-async function checkDraft(path: string, shared: SharedPapers): Promise<string> {
+async function checkDraftedGuide(path: string, shared: SharedPapers): Promise<string> {
   const guide = await readGuideFile(expandTilde(path));
   refusePrivateGuide(guide);
   const { readings, fileName, drafted } = guide.session;

@@ -2,10 +2,15 @@
 import { basename, dirname } from "node:path";
 import { runToEnd } from "#base/generators";
 import type { UserLab } from "#simulator/lab-kit/user-lab";
-import { checkDraft } from "#programs/proofs/check-draft";
+import { checkDraftedLab } from "#programs/proofs/check-draft";
 import { draftSourceFindings } from "#reading/guide-check/draft-sources";
 import type { SourcePaper } from "#reading/guide-check/source-paper";
-import { type DraftFinding, type DraftJob, type DraftReport, unrunnable } from "#reading/model/draft-report";
+import {
+  type DraftedLabFinding,
+  type DraftedLabJob,
+  type DraftedLabReport,
+  unrunnable,
+} from "#reading/model/drafted-lab-report";
 import type { FileProblem } from "#reading/model/problem";
 import { labOf, type Scene } from "#reading/model/scene";
 import type { GuideFile } from "../papers/guide-file";
@@ -14,11 +19,11 @@ import { resultOfIsolated } from "./proofread";
 import { subjectsOf } from "./subjects";
 
 /** The input of the isolated process. */
-export type DraftRequest = Omit<DraftJob, "source">;
+export type DraftRequest = Omit<DraftedLabJob, "source">;
 
 /** Runs in the isolated process. Prints the report as one line of JSON, and returns the exit code. */
 export function printDraftReport(own: UserLab, { lab, scenes }: DraftRequest): number {
-  console.log(`\n${JSON.stringify(runToEnd(checkDraft(() => ({ ...own, id: lab }), scenes)))}`);
+  console.log(`\n${JSON.stringify(runToEnd(checkDraftedLab(() => ({ ...own, id: lab }), scenes)))}`);
   return 0;
 }
 
@@ -50,8 +55,14 @@ export async function withDraftProblems(
   for (const [lab, path] of labFiles) {
     if (dirname(path) !== folder || !placed.some(({ scene }) => labOf(scene.cue) === lab)) continue;
     const request: DraftRequest = { lab, scenes: placed.map(({ scene }) => withoutPhrases(scene)) };
-    const { findings, facts } = await resultOfIsolated<DraftReport>(draftCommand, path, request, unrunnable, signal);
-    const add = (some: readonly DraftFinding[], places: readonly Place[]): void => {
+    const { findings, facts } = await resultOfIsolated<DraftedLabReport>(
+      draftCommand,
+      path,
+      request,
+      unrunnable,
+      signal,
+    );
+    const add = (some: readonly DraftedLabFinding[], places: readonly Place[]): void => {
       for (const { message, scene, isCosmetic } of some) {
         const { file, line } = places[scene ?? -1] ?? { file: basename(path), line: 0 };
         found.push({ ...(file !== undefined && { file }), line, message, severity: isCosmetic ? "warning" : "error" });

@@ -6,7 +6,7 @@ import type { JSX } from "preact";
 import { renderToString } from "preact-render-to-string";
 import { coverKey } from "#reading/scenes/cover-key";
 import type { Scene } from "#reading/model/scene";
-import { draftCaveat, draftLabel } from "#reading/model/draft-mark";
+import { draftedCaveat, draftedLabel } from "#reading/model/drafted";
 import { withCurlyQuotes } from "#reading/markdown/escape";
 import type { PageOptions } from "#reading/page/page";
 import { isMeeting } from "#reading/schedule/calendar";
@@ -237,7 +237,7 @@ function Introduction(props: SessionProps): JSX.Element {
       {standfirst && <p class="site-lead">{withCurlyQuotes(standfirst)}</p>}
       {session.drafted && (
         <p class="site-meta">
-          <strong>{draftLabel}.</strong> {draftCaveat}
+          <strong>{draftedLabel}.</strong> {draftedCaveat}
         </p>
       )}
       {!isAhead && <ToRead {...props} verb="We read" />}

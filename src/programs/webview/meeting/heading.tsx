@@ -4,7 +4,7 @@ import { useEffect, useState } from "preact/hooks";
 import { formatCount } from "#base/text";
 import type { Stop } from "#reading/meeting/running-order";
 import { literalText } from "#reading/model/asked-question";
-import { draftLabel } from "#reading/model/draft-mark";
+import { draftedLabel } from "#reading/model/drafted";
 import { Icon } from "#simulator/views/icon.tsx";
 import { Button } from "../ui/button";
 import type { Meeting } from "./use-meeting";
@@ -18,9 +18,9 @@ interface HeadingProps {
 }
 
 /** Says which of a stop's words a model wrote. */
-function authorshipOf({ answer, question, design, isDraft }: Stop): string | undefined {
+function authorshipOf({ answer, question, design, isDrafted }: Stop): string | undefined {
   if (answer) return `Answer by ${literalText(answer.model)} (a language model)`;
-  return (isDraft ?? (question ?? design)?.isDraft) ? draftLabel : undefined;
+  return (isDrafted ?? (question ?? design)?.isDrafted) ? draftedLabel : undefined;
 }
 
 export function Heading({ meeting, length = 0, isSmall = false, children }: HeadingProps): JSX.Element {

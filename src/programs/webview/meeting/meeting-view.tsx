@@ -6,7 +6,7 @@ import { minuteLines } from "#reading/meeting/public-recap";
 import { type LeftOver, leftOverLists } from "#reading/meeting/recap";
 import { editionWarning, type Stop } from "#reading/meeting/running-order";
 import { fixedTopics } from "#reading/meeting/stop-topics";
-import { draftLabel } from "#reading/model/draft-mark";
+import { draftedLabel } from "#reading/model/drafted";
 import { type Casts, castsFor, type Scene, type Switch } from "#reading/model/scene";
 import { useGuideLab } from "../player/guide-lab";
 import { rendered, renderedWithImages } from "../session/step-props";
@@ -156,7 +156,7 @@ function Exhibit({ meeting }: { readonly meeting: Meeting }): JSX.Element | null
   const drafted = source.remarks.find(({ simulation }) => simulation && simulation.lab === lab)?.simulation;
   // A model's simulation keeps its label wherever one of its runs came from.
   const runNote = drafted ? (
-    <span {...rendered(`Simulation ${draftLabel.toLowerCase()}. ${drafted.summary}`)} />
+    <span {...rendered(`Simulation ${draftedLabel.toLowerCase()}. ${drafted.summary}`)} />
   ) : (
     warning || runCaption
   );

@@ -8,7 +8,7 @@ import { isLeftOpen } from "#reading/meeting/public-recap";
 import type { Stop } from "#reading/meeting/running-order";
 import { minutesOf } from "#reading/meeting/timing";
 import { mayBeMinutes } from "#reading/minutes/minutes";
-import { draftLabel } from "#reading/model/draft-mark";
+import { draftedLabel } from "#reading/model/drafted";
 import { withEntry } from "#reading/path/talk";
 import { talkTitleMax } from "#programs/wire/path";
 import { Icon } from "#simulator/views/icon.tsx";
@@ -75,7 +75,7 @@ export function StopCard({ meeting, stop, isSpare }: CardProps): JSX.Element {
             </span>
           )}
         </b>
-        {stop.remark?.isDraft && <small>{draftLabel}</small>}
+        {stop.remark?.isDrafted && <small>{draftedLabel}</small>}
         {kind === "paper" && spot?.figure && source.pdf && (
           <FigureCrop pdf={source.pdf} figure={spot.figure} isThumbnail />
         )}

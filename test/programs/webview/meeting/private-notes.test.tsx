@@ -49,11 +49,11 @@ const remarkOf = (headline: string): Remark => ({
   walkthrough: [],
   text: "",
   symbols: [],
-  isDraft: true,
+  isDrafted: true,
 });
 const remarks: Remarks = { remarks: ["One?", "Two?", "Three?", "ZqSpare?"].map(remarkOf), casts: {} };
 const paragraphs = ["ZqIdea", `<strong>${doubtLabel}:</strong> ZqDoubt`];
-const briefed = { ...remarks, brief: { paragraphs, isDraft: true } } as unknown as Remarks;
+const briefed = { ...remarks, brief: { paragraphs, isDrafted: true } } as unknown as Remarks;
 const agenda = { title: "T", questions: [], minuted: [], members: [], charts: [], labs: [] };
 const included = (...ids: readonly string[]): Talk => Object.fromEntries(ids.map((id) => [id, { isIncluded: true }]));
 

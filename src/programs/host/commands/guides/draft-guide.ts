@@ -112,7 +112,7 @@ async function openRemarks(
   // A standalone PDF borrows no remarks, and a session may have its own.
   for (const { entry, reading } of asked.entry.origin === "pdf" ? [draft] : [asked, draft]) {
     const latest = await library.session(entry.uri);
-    const first = latest?.remarks(reading).remarks.find(({ isDraft }) => isDraft);
+    const first = latest?.remarks(reading).remarks.find(({ isDrafted }) => isDrafted);
     if (!latest || !first) continue;
     const anchor = remarkAnchor(first.step, first.id);
     return sessions.open(latest, { navigation: { method: "reveal", params: { anchor } } });

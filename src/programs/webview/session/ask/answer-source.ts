@@ -106,7 +106,7 @@ export function remarkOn(note: Note, { drafted, viewer, pdf }: AnswerSource): Re
   const { remark } =
     (location.kind === "page" ? viewer?.state.remarks?.current : locateRemarks(drafted, pdf.passages).find(overlaps)) ??
     {};
-  return remark?.isDraft && !remark.isPrivate ? { title: remark.scene.headline, text: remark.text } : undefined;
+  return remark?.isDrafted && !remark.isPrivate ? { title: remark.scene.headline, text: remark.text } : undefined;
 }
 
 export async function loadSource(
@@ -157,7 +157,7 @@ export async function loadSource(
       const { stated: { rules = [] } = {}, assumed } = viewer?.state ?? {};
       return offerSimulations({ rules, scenes, ideas: assumed?.found ?? [], kindOf }, question, onScreen);
     },
-    drafted: remarks?.brief?.isDraft || remarks?.remarks.some(({ isDraft }) => isDraft) ? remarks : undefined,
+    drafted: remarks?.brief?.isDrafted || remarks?.remarks.some(({ isDrafted }) => isDrafted) ? remarks : undefined,
     find: (words) => pdf && findEvidence(words, pdf.passages, near),
   };
 }

@@ -1,5 +1,10 @@
 // Checks a drafted simulation in a worker, in which its code runs in the sandbox.
-import { type DraftJob, type DraftProgress, type DraftReport, unrunnable } from "#reading/model/draft-report";
+import {
+  type DraftedLabJob,
+  type DraftedLabProgress,
+  type DraftedLabReport,
+  unrunnable,
+} from "#reading/model/drafted-lab-report";
 import { importWithRetry } from "../../platform/import-with-retry";
 import { startWorker } from "../../platform/start-worker";
 import { compileDraft } from "../../player/code/lab-code";
@@ -8,7 +13,7 @@ import type { WorkerMessage } from "../../player/code/worker-messages";
 
 interface Options {
   readonly signal: AbortSignal;
-  readonly onProgress: (progress: DraftProgress) => void;
+  readonly onProgress: (progress: DraftedLabProgress) => void;
 }
 
 /** The sandbox stops a function that hangs, so these limits catch code that is merely slow in every call. */
@@ -16,10 +21,10 @@ const silenceSecondsMax = 30;
 const secondsMax = 180;
 
 /** A draft that cannot be run gets a finding. Rejects only if `signal` aborts, or if the worker cannot be started. */
-export async function checkDraft(
-  { lab, source, scenes }: DraftJob,
+export async function checkDraftedLab(
+  { lab, source, scenes }: DraftedLabJob,
   { signal, onProgress }: Options,
-): Promise<DraftReport> {
+): Promise<DraftedLabReport> {
   onProgress({ stage: "loading", states: 0 });
   const compiled = await compileDraft(lab, source);
   signal.throwIfAborted();
@@ -28,7 +33,7 @@ export async function checkDraft(
   const script = await workerScript(compiled.code, String(bundle), "serveDraftCheck");
   signal.throwIfAborted();
   let cleanUp = (): void => undefined;
-  const report = new Promise<DraftReport>((resolve, reject) => {
+  const report = new Promise<DraftedLabReport>((resolve, reject) => {
     const { worker, stop } = startWorker(script, (message) => reject(new Error(message)));
     const giveUpAfter = (seconds: number) =>
       setTimeout(
@@ -50,12 +55,15 @@ export async function checkDraft(
       signal.removeEventListener("abort", abort);
       stop();
     };
-    worker.addEventListener("message", ({ data }: MessageEvent<WorkerMessage<DraftProgress, DraftReport>>) => {
-      if (data.kind !== "progress") return resolve(data.kind === "done" ? data.result : unrunnable(data.why));
-      clearTimeout(silence);
-      silence = giveUpAfter(silenceSecondsMax);
-      onProgress(data.progress);
-    });
+    worker.addEventListener(
+      "message",
+      ({ data }: MessageEvent<WorkerMessage<DraftedLabProgress, DraftedLabReport>>) => {
+        if (data.kind !== "progress") return resolve(data.kind === "done" ? data.result : unrunnable(data.why));
+        clearTimeout(silence);
+        silence = giveUpAfter(silenceSecondsMax);
+        onProgress(data.progress);
+      },
+    );
     worker.postMessage(scenes);
   });
   return await report.finally(() => cleanUp());

@@ -3,7 +3,7 @@
 import type { CommentaryChange, CommentaryProgress } from "#reading/ask/commentary-task";
 import type { Arrival } from "#reading/ask/simulation-report";
 import type { SimulationChange, SimulationProgress } from "#reading/ask/simulation-task";
-import type { DraftProgress } from "#reading/model/draft-report";
+import type { DraftedLabProgress } from "#reading/model/drafted-lab-report";
 import type { Store } from "../../platform/store";
 import type { Conversation, Receivers } from "./conversation";
 
@@ -24,7 +24,7 @@ export interface CommentaryWork {
 
 export interface SimulationStatus {
   /** Set while a draft is being checked. */
-  readonly check?: DraftProgress;
+  readonly check?: DraftedLabProgress;
   /** Set from when the simulation has been saved until the reader closes its card. */
   readonly arrival?: Arrival & { readonly lab: string };
 }

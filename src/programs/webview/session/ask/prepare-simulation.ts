@@ -3,10 +3,10 @@ import { nextDraftingStep, noDrafting } from "#reading/ask/simulation-recipe";
 import type { SimulationSubject } from "#reading/ask/simulation-draft";
 import { type SimulationChange, type SimulationProgress, simulationTask } from "#reading/ask/simulation-task";
 import type { Prepared } from "#reading/ask/task";
-import type { DraftJob, DraftReport } from "#reading/model/draft-report";
+import type { DraftedLabJob, DraftedLabReport } from "#reading/model/drafted-lab-report";
 import type { LocatedRemark } from "#reading/remarks/locate-remarks";
 
-export { checkDraft } from "./check-draft";
+export { checkDraftedLab } from "./check-draft";
 
 export interface PaperToSimulate extends Omit<SimulationSubject, "lab"> {
   readonly consentKey: string;
@@ -17,7 +17,7 @@ export interface PaperToSimulate extends Omit<SimulationSubject, "lab"> {
 export async function prepareSimulation(
   paper: PaperToSimulate,
   progress: SimulationProgress,
-  check: (job: DraftJob) => Promise<DraftReport>,
+  check: (job: DraftedLabJob) => Promise<DraftedLabReport>,
 ): Promise<Prepared<SimulationProgress, SimulationChange>> {
   // The simulation gets its id when it is stored.
   const subject = { ...paper, lab: "sim" };

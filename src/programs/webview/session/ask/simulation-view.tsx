@@ -2,7 +2,7 @@
 import type { JSX } from "preact";
 import { formatCount, joinList, upperFirst } from "#base/text";
 import { isBusy } from "#reading/ask/conversation";
-import type { DraftProgress } from "#reading/model/draft-report";
+import type { DraftedLabProgress } from "#reading/model/drafted-lab-report";
 import type { Remark } from "#reading/remarks/remark";
 import { useStore } from "../../platform/store";
 import { Button, IconButton } from "../../ui/button";
@@ -18,7 +18,7 @@ interface Props extends SimulationWork {
   readonly show: (remark: Remark, rule?: string) => void;
 }
 
-const checkTexts: Readonly<Record<DraftProgress["stage"], string>> = {
+const checkTexts: Readonly<Record<DraftedLabProgress["stage"], string>> = {
   loading: "Checking the simulation",
   safety: "Checking every order of events",
   rules: "Checking that each rule is needed",

@@ -34,12 +34,12 @@ export function writeSimulation(props: ExplainProps, { route = "usual", passage 
   ): Promise<Prepared<SimulationProgress, SimulationChange>> => {
     paper = await loadPaperToExplain(props);
     if (!paper) return { kind: "private" };
-    const { prepareSimulation, checkDraft } = await importWithRetry<typeof Drafting>("drafting.js");
+    const { prepareSimulation, checkDraftedLab } = await importWithRetry<typeof Drafting>("drafting.js");
     const reports = paper.remarks.flatMap(({ remark }) => remark.simulation ?? []);
     const simulated = uniqueBy(reports, ({ lab }) => lab).map(({ summary }) => lineOfText(summary));
     return prepareSimulation({ ...paper, passage, simulated }, progress, (job) => {
       status.dispatch({ check: { stage: "loading", states: 0 } });
-      const checking = checkDraft(job, { signal, onProgress: (check) => status.dispatch({ check }) });
+      const checking = checkDraftedLab(job, { signal, onProgress: (check) => status.dispatch({ check }) });
       return checking.finally(() => status.dispatch({}));
     });
   };

@@ -16,7 +16,7 @@ import { ContentsMenu, textSizeMenu, TextTools } from "../../ui/text-tools";
 import { useLoaded } from "../../ui/use-loaded";
 import { discussionIntroHtml } from "../../guide/hidden-discussion";
 import { Borrowed } from "../borrowed";
-import { DraftLabel } from "../draft-label";
+import { DraftedNotice } from "../drafted-notice";
 import { excerptHtml } from "../guide-excerpt";
 import { NewQuestion } from "../notes/ask-form";
 import { ProposalsStep } from "./proposals-step";
@@ -135,7 +135,7 @@ function Rows({ glance, ...props }: Props & { readonly glance: (id: string | und
                 {withCurlyQuotes(topic.title)}
                 {topic.credit && !topic.credit.url && [" ", <CreditNote key="credit" {...topic.credit} />]}
               </h2>
-              {topic.isDraft && <DraftLabel />}
+              {topic.isDrafted && <DraftedNotice />}
               <ol>
                 {topic.questions.map((question) => (
                   <Point
@@ -169,7 +169,7 @@ function Checks({ select, ...props }: Props & { readonly select: (id: string) =>
   return (
     <section class="discussion-topic">
       <h2>{checksTitle}</h2>
-      {checksOf(path).some(({ isDraft }) => isDraft) && <DraftLabel />}
+      {checksOf(path).some(({ isDrafted }) => isDrafted) && <DraftedNotice />}
       <p class="path-meta">
         {path.topics.some(({ credit }) => credit?.url) && "These questions are ours, not the group’s. "}
         Nobody marks your answers.

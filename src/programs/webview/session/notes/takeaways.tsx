@@ -17,7 +17,7 @@ import { TextAction } from "../text-action";
 import { OpeningScene } from "../path-scene";
 import { announceFailure } from "../../ui/status";
 import { isText } from "#reading/model/reading-kind";
-import { DraftLabel } from "../draft-label";
+import { DraftedNotice } from "../drafted-notice";
 
 type Props = StepProps<ReadyStep> & { readonly group: Group };
 
@@ -55,7 +55,7 @@ export function Takeaways({ failure, ...props }: TakeawaysProps): JSX.Element {
       words={
         <>
           {paragraphs(recapHtml)}
-          {path.isRecapDraft && <DraftLabel />}
+          {path.isRecapDraft && <DraftedNotice />}
           {(showsMore || !hasRecap) && (
             <div class="brief-more">
               <Background {...props} />

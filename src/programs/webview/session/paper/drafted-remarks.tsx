@@ -7,7 +7,7 @@ import { useStore } from "../../platform/store";
 import type { MenuItem } from "../../ui/menu";
 import { announce, announceFailure } from "../../ui/status";
 import { consentKeyOf, useConsentItems } from "../ask/consent";
-import { DraftLabel } from "../draft-label";
+import { DraftedNotice } from "../drafted-notice";
 import { type PaperProps, rendered } from "../step-props";
 import { CitedClaims } from "../ask/cited-claims";
 import type { OfferProps } from "./explain-offer";
@@ -18,7 +18,7 @@ type UnopenedProps = Pick<PaperProps, "paper"> & { readonly annotations: Annotat
 /** Only one remark opens on each screenful, so the answers of the others on it take the room that is left. */
 export function UnopenedRemarks({ paper, annotations }: UnopenedProps): JSX.Element {
   const { listed, current, seen, held } = annotations;
-  const unopened = listed.filter((each) => each.isDraft && each !== current && !seen.includes(each.id));
+  const unopened = listed.filter((each) => each.isDrafted && each !== current && !seen.includes(each.id));
   return (
     <>
       {unopened.map(({ id, scene, paragraphs, isPrivate }) => (
@@ -28,7 +28,7 @@ export function UnopenedRemarks({ paper, annotations }: UnopenedProps): JSX.Elem
               <b>{scene.headline}</b>
             </p>
             <div {...rendered(`<p>${paragraphs.join("</p><p>")}</p>`)} />
-            <DraftLabel />
+            <DraftedNotice />
           </div>
         </CitedClaims>
       ))}
@@ -37,7 +37,7 @@ export function UnopenedRemarks({ paper, annotations }: UnopenedProps): JSX.Elem
 }
 
 /** `shown` is the remark that has the pane, or else the brief if that has it. */
-export function useDraftItems(
+export function useDraftedItems(
   { reading, host, own, paper: viewer }: OfferProps,
   shown: Remark | "brief" | undefined,
 ): readonly MenuItem[] {

@@ -2,7 +2,7 @@
 import type { JSX, Ref } from "preact";
 import { shadingIf } from "#reading/markdown/shading-plugin";
 import { openingWords, type Remark, type Remarks } from "#reading/remarks/remark";
-import { SimulationLabel } from "../draft-label";
+import { SimulationLabel } from "../drafted-notice";
 import { RemarkWords, SymbolKey } from "./remark-view";
 import { pacingOf } from "./use-remarks";
 

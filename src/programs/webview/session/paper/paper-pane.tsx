@@ -22,8 +22,8 @@ import { IdeaLink, UncitedPassage } from "./cited/uncited-passage";
 import { type Cited, useCited, usePointedFigures } from "./cited/use-cited";
 import { CitedClaims } from "../ask/cited-claims";
 import { focusQuestionBox, QuestionBox } from "../ask/question-box";
-import { DraftLabel, SimulationLabel } from "../draft-label";
-import { UnopenedRemarks, useDraftItems } from "./drafted-remarks";
+import { DraftedNotice, SimulationLabel } from "../drafted-notice";
+import { UnopenedRemarks, useDraftedItems } from "./drafted-remarks";
 import { useBodyClass } from "./use-body-class";
 import { ExplainOffer, type OfferProps, offersCommentary } from "./explain-offer";
 import { Glossary } from "./glossary";
@@ -163,9 +163,10 @@ function usePicture(props: Props): Picture {
   const { pdf, passages } = paper.state.content ?? {};
   const mentions = passages && paper.state.remarks ? findMentions(passages, paper.state.links).figures : [];
   // No author has chosen what goes with a drafted remark, so it keeps whatever the text cites, with its figure first.
-  const isDrafted = remarks.remarks.some(({ isDraft }) => isDraft);
+  const hasDraftedRemarks = remarks.remarks.some(({ isDrafted }) => isDrafted);
   const { cue, crop } = remark?.scene ?? {};
-  const figure = isDrafted && cue?.kind === "paper" && !crop && mentions.find(({ target }) => target.name === cue.name);
+  const figure =
+    hasDraftedRemarks && cue?.kind === "paper" && !crop && mentions.find(({ target }) => target.name === cue.name);
   const hasOwn = remark ? hasPicture(remark) && !figure && !repeatsFigure(remark, onScreen) : hasSectionScene;
   // A note ranges over a whole section, so only the figures that are cited here count for it.
   const named = floatsCitedIn(remark ? `${remark.scene.headline} ${remark.text}` : step.html).flatMap(
@@ -175,7 +176,7 @@ function usePicture(props: Props): Picture {
   const isFixed = remark !== undefined || annotations.isArrival || hasOwn;
   const inView = !paper.state.remarks
     ? all
-    : isDrafted && !hasOwn
+    : hasDraftedRemarks && !hasOwn
       ? withFiguresFirst(remark ? citedOnScreen(all, paper) : all, [...(figure ? [figure] : []), ...named], onScreen)
       : besideWords(all, { onScreen, named, passage, isFixed });
   const scene = hasOwn ? (remark ? "remark" : "section") : undefined;
@@ -204,7 +205,7 @@ function usePicture(props: Props): Picture {
           showFigures,
         }
       : { view: <OpeningScene {...{ path, host }} reading={reading.id} /> };
-  if (paper.state.remarks && !isDrafted && picture.kind === "list" && inView.acronyms.length === 0)
+  if (paper.state.remarks && !hasDraftedRemarks && picture.kind === "list" && inView.acronyms.length === 0)
     return { view: undefined, showFigures };
   const [first] = inView.figures;
   const isBare = passages && cited.inView && findMentions(passages, paper.state.links).figures.length === 0;
@@ -216,7 +217,7 @@ function usePicture(props: Props): Picture {
     view: pdf && (
       <CitedView {...{ paper, pdf, cited, inView, picture }} hasScene={scene !== undefined} remarks={unopened}>
         {/* Under a remark, an idea's card would seem to describe this paper. */}
-        {isUncited && remark && isDrafted && idea && <IdeaLink {...{ paper, idea }} />}
+        {isUncited && remark && hasDraftedRemarks && idea && <IdeaLink {...{ paper, idea }} />}
         {isUncited && !remark && step.html === "" && (
           <UncitedPassage {...{ paper, isAtTop, hide }} idea={reading.hasWrittenPlan ? undefined : idea} />
         )}
@@ -254,7 +255,7 @@ function useSection(props: Props, picture: Picture): Content {
       ? [{ title: "Hide the marks on the page", isChecked: hidesMarks, choose: toggleMarks }]
       : []),
     { title: `Give the ${readingNoun(reading.kind, reading.title)} the whole width`, choose: hide },
-    ...useDraftItems(props, held.showsBrief && brief?.isDraft ? "brief" : remark?.isDraft && remark),
+    ...useDraftedItems(props, held.showsBrief && brief?.isDrafted ? "brief" : remark?.isDrafted && remark),
   ];
   const close = (): void => {
     open(undefined);
@@ -359,7 +360,7 @@ function SectionWords(props: Props): JSX.Element {
     <>
       <OtherPaperNotice {...props} />
       <p class="path-voice" hidden={step.html === ""} {...renderedWithImages(step.html)} />
-      {step.isDraft && step.html !== "" && <DraftLabel />}
+      {step.isDrafted && step.html !== "" && <DraftedNotice />}
       <UnplacedRemarks {...props} />
       {isUnplanned && reading.why && <p class="path-voice">{withCurlyQuotes(reading.why)}</p>}
       {(isUnmatched || textProblem) && (

@@ -11,7 +11,7 @@ import type { PaperController } from "../../pdf/paper-controller";
 import { Frame } from "../../stage/frame";
 import { announceFailure } from "../../ui/status";
 import { ContentsMenu, textSizeMenu, TextTools } from "../../ui/text-tools";
-import { DraftLabel } from "../draft-label";
+import { DraftedNotice } from "../drafted-notice";
 import { composeOnStep } from "../step-note";
 import { Beside } from "../../pane/beside";
 import { OpeningScene, PathScene } from "../path-scene";
@@ -161,7 +161,7 @@ export function PaperPlan(props: Props): JSX.Element {
                     )}
                   </h3>
                   <p {...shading} {...renderedWithImages(step.html)} />
-                  {step.isDraft && step.html !== "" && <DraftLabel />}
+                  {step.isDrafted && step.html !== "" && <DraftedNotice />}
                   {remarks.remarks.some((each) => each.step === step.id) && (
                     <ol>
                       {remarks.remarks

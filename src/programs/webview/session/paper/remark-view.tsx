@@ -9,7 +9,7 @@ import type { RemarkPacing } from "../../pdf/remarks/remark-pacing";
 import { loadLocalImages } from "../../platform/local-images";
 import { useStore } from "../../platform/store";
 import { WatchContext } from "../../player/watches";
-import { DraftLabel } from "../draft-label";
+import { DraftedNotice } from "../drafted-notice";
 import { PathScene } from "../path-scene";
 import { type PathHost, rendered } from "../step-props";
 
@@ -79,7 +79,7 @@ export function RemarkWords(props: WordsProps): JSX.Element {
         <div aria-live="polite" {...rendered(texts[shown] ?? "")} />
         {texts.map((html, at) => at !== shown && <div key={at} inert {...rendered(html)} />)}
       </div>
-      {remark.isDraft && !remark.simulation && <DraftLabel />}
+      {remark.isDrafted && !remark.simulation && <DraftedNotice />}
       {remark.walkthrough.length > 0 && <WalkthroughControls {...props} step={step} />}
     </>
   );

@@ -2,7 +2,7 @@
 import type { Scene } from "./scene";
 
 /** A drafted simulation, with the scenes of its remarks. */
-export interface DraftJob {
+export interface DraftedLabJob {
   /** The id by which the scenes name the simulation. */
   readonly lab: string;
   /** The text of its `*.lab.ts`. */
@@ -10,7 +10,7 @@ export interface DraftJob {
   readonly scenes: readonly Scene[];
 }
 
-export interface DraftFinding {
+export interface DraftedLabFinding {
   /** Says what is wrong and how to mend it. */
   readonly message: string;
   /** The index of the scene that it concerns, if any. */
@@ -19,7 +19,7 @@ export interface DraftFinding {
   readonly isCosmetic?: true;
 }
 
-export interface DraftProgress {
+export interface DraftedLabProgress {
   readonly stage: "loading" | "safety" | "rules" | "pictures";
   /** The number of states that the current search has visited, or 0 if there is none. */
   readonly states: number;
@@ -67,7 +67,7 @@ export interface NarratedScene {
   }[];
 }
 
-export interface DraftFacts {
+export interface DraftedLabFacts {
   readonly title: string;
   readonly summary: string;
   readonly simplifications: readonly string[];
@@ -82,11 +82,11 @@ export interface DraftFacts {
   readonly scenes: readonly NarratedScene[];
 }
 
-export interface DraftReport {
-  readonly findings: readonly DraftFinding[];
+export interface DraftedLabReport {
+  readonly findings: readonly DraftedLabFinding[];
   /** Undefined if the simulation could not be run. */
-  readonly facts: DraftFacts | undefined;
+  readonly facts: DraftedLabFacts | undefined;
 }
 
 /** The report on a simulation that does not load, or that had to be stopped. */
-export const unrunnable = (message: string): DraftReport => ({ findings: [{ message }], facts: undefined });
+export const unrunnable = (message: string): DraftedLabReport => ({ findings: [{ message }], facts: undefined });

@@ -284,7 +284,7 @@ describe("architecture rules", () => {
       "src/programs/webview/pdf/paper-ideas.ts",
       "src/programs/webview/pdf/paper-state.ts",
       "src/programs/webview/session/paper/cited/cited-list.tsx",
-      "src/programs/webview/session/paper/cited/paper-overview.tsx",
+      "src/programs/webview/session/paper/cited/paper-glance.tsx",
       "src/programs/webview/session/paper/outline-lists.tsx",
       "src/programs/wire/background.ts",
     ]);

@@ -1,8 +1,8 @@
 // A week on a chapter: its book is found and named, and its code stays code.
 import { expect, it } from "vitest";
 import { textWithListings } from "#reading/articles/listing-text";
-import { briefAsMarkdown } from "#reading/export/brief-markdown";
-import { briefAsHtml } from "#reading/export/export-brief";
+import { notebookAsMarkdown } from "#reading/export/notebook-markdown";
+import { notebookAsHtml } from "#reading/export/export-notebook";
 import { noteMarkdown } from "#reading/render/exported-notes";
 import { meetingAfter } from "#reading/meeting/next-meeting";
 import { newQuestionFiles } from "#reading/meeting/question-files";
@@ -13,7 +13,7 @@ import { formatPlainCitation, sourceName } from "#reading/model/citation";
 import { buildPaperText } from "#reading/papers/paper-text";
 import { PassageFinder } from "#reading/papers/passages";
 import { publicSeason } from "#reading/publishing/privacy";
-import { publicBrief } from "#reading/export/public-brief";
+import { publicNotebook } from "#reading/export/public-notebook";
 import { publicNotes } from "#reading/publishing/public-notes";
 import { readSeason } from "#reading/season/read-season";
 import type { SessionFile } from "#reading/session/session-file";
@@ -67,9 +67,11 @@ it("exports quoted code as a block", () => {
     "> ```\n> a<b>\n>   c\n> ```",
   );
   const items = [citation.quotation, "SECRET #private"].map((each) => ({ context: "p. 1", code: each, text: "" }));
-  const brief = publicBrief({ title: "", subtitle: "", lists: [{ title: "Notes", items }] });
-  expect(briefAsMarkdown(brief, "")).toContain(fenceCode(citation.quotation));
-  expect(briefAsHtml(brief, { css: "", linkBase: "", renderNote: () => "" })).toContain("<pre>a&lt;b&gt;\n  c</pre>");
+  const brief = publicNotebook({ title: "", subtitle: "", lists: [{ title: "Notes", items }] });
+  expect(notebookAsMarkdown(brief, "")).toContain(fenceCode(citation.quotation));
+  expect(notebookAsHtml(brief, { css: "", linkBase: "", renderNote: () => "" })).toContain(
+    "<pre>a&lt;b&gt;\n  c</pre>",
+  );
   expect(JSON.stringify(brief)).not.toContain("SECRET");
 });
 
@@ -88,7 +90,7 @@ it.each(
   const quote = { exact: passage, prefix: "", suffix: "" };
   const note = { kind: "note", body: "", target: { session: "w", quote }, citation } as Note;
   const items = [isCode ? { context: "p. 1", code: passage, text: "" } : { context: `“${passage}”`, text: "" }];
-  const brief = publicBrief({ title: "", subtitle: "", lists: [{ title: "Notes", items }] });
+  const brief = publicNotebook({ title: "", subtitle: "", lists: [{ title: "Notes", items }] });
   expect([brief.lists[0]?.items, publicNotes([note])]).toEqual([[], []]);
 });
 

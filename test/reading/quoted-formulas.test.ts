@@ -1,7 +1,7 @@
 // A formula that a reader types into a quotation is typeset, and is stored and exported unchanged.
 import { expect, it } from "vitest";
-import { briefAsMarkdown } from "#reading/export/brief-markdown";
-import { publicBrief } from "#reading/export/public-brief";
+import { notebookAsMarkdown } from "#reading/export/notebook-markdown";
+import { publicNotebook } from "#reading/export/public-notebook";
 import { typedFormulas } from "#reading/markdown/quoted-formulas";
 import { formatCitationBlock } from "#reading/notes/citation-block";
 import { quotationWords } from "#reading/notes/quotation-text";
@@ -45,8 +45,12 @@ it("does not take a comparison for a tag", () => {
 
 it("exports a typed formula unchanged, unless it follows a comment", () => {
   const exported = (context: string) =>
-    briefAsMarkdown(
-      publicBrief({ title: "", subtitle: "", lists: [{ title: "", items: [{ context, formulas: [tex], text: "" }] }] }),
+    notebookAsMarkdown(
+      publicNotebook({
+        title: "",
+        subtitle: "",
+        lists: [{ title: "", items: [{ context, formulas: [tex], text: "" }] }],
+      }),
       "",
     );
   expect(exported(`“a_b ${tex}” · p. 3`)).toContain(String.raw`> “a\_b ${tex}” · p. 3`);

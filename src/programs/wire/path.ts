@@ -1,7 +1,7 @@
 // The messages between the extension host and the page that shows a guided path: the sequence of steps that takes a
 // user through one session's reading.
 import * as z from "zod/mini";
-import type { ExportedBrief } from "#reading/export/export-brief";
+import type { ExportedNotebook } from "#reading/export/export-notebook";
 import type { PathProgress } from "#reading/path/progress";
 import type { Recall } from "#reading/path/recall";
 import type { TalkEntry } from "#reading/path/talk";
@@ -20,7 +20,7 @@ const derivedStepSchema = z.object({
   text: z.exactOptional(z.string()),
 });
 
-const briefItemSchema = z.object({
+const notebookItemSchema = z.object({
   context: z.string(),
   formulas: z.optional(z.readonly(z.array(z.string()))),
   code: z.optional(z.string()),
@@ -29,12 +29,12 @@ const briefItemSchema = z.object({
   link: z.optional(z.string().check(z.regex(/^\/run\?[\w.,=&-]+$/))),
 });
 
-const briefSchema = z.object({
+const notebookSchema = z.object({
   title: z.string(),
   subtitle: z.string(),
   svg: z.optional(z.string()),
-  lists: z.readonly(z.array(z.object({ title: z.string(), items: z.readonly(z.array(briefItemSchema)) }))),
-}) satisfies z.ZodMiniType<ExportedBrief>;
+  lists: z.readonly(z.array(z.object({ title: z.string(), items: z.readonly(z.array(notebookItemSchema)) }))),
+}) satisfies z.ZodMiniType<ExportedNotebook>;
 
 export const talkMinutesMax = 600;
 export const talkTitleMax = 200;
@@ -94,8 +94,8 @@ export const pathCoreContract = {
   recall: { params: z.object({}), result: z.object({ recall: z.optional(recallSchema) }) },
   /** Stores the answer to one of them with the session that it came from. */
   recalled: { params: z.object({ session: z.string(), prediction: z.string(), choice: index }) },
-  /** Saves the reader's brief as a file. */
-  exportBrief: { params: briefSchema },
+  /** Saves the reader's notebook as a file. */
+  exportNotebook: { params: notebookSchema },
 } as const satisfies RpcContract;
 
 export const pathEditorContract = {

@@ -36,7 +36,7 @@ export const ownTextAnchor = "own-text";
 
 export const noteAnchor = (id: string): string => `^${id}`;
 
-/** Returns the anchor that opens a scene, a question or the brief, given the id of its step. */
+/** Returns the anchor that opens a scene, a question or the notebook, given the id of its step. */
 export const pathAnchor = (id: string): string => `section-step-${id.replaceAll(/[^\p{L}\p{N}]+/gu, "-")}`;
 
 /** No step's anchor has two hyphens in a row. */

@@ -9,7 +9,7 @@ import type { GlossaryEntry, ReadingRole } from "../model/session";
 export type SearchPlace =
   /** `part` is the id of the enclosing discussion point, or else the anchor of the enclosing section. */
   | { readonly kind: "text" | "point"; readonly block: number; readonly part: string | undefined }
-  /** A lesson, the note on a section of the paper, a remark, a question or the brief. */
+  /** A lesson, the note on a section of the paper, a remark, a question or the notebook. */
   | { readonly kind: "step"; readonly anchor: string }
   | { readonly kind: "session" }
   /** The reading's id. */

@@ -27,7 +27,7 @@ test("passages and areas are annotated, and exported in the PDF and the brief", 
   const exported: Uint8Array[] = [];
   const { page, call, editor, sent, storedNotes } = await openWholePages(ledger(), {
     intercept: {
-      exportBrief: () => ({}),
+      exportNotebook: () => ({}),
       saveExport: ({ bytes }) => {
         exported.push(bytes);
         return { said: "Exported." };
@@ -147,7 +147,7 @@ test("passages and areas are annotated, and exported in the PDF and the brief", 
     await page.locator(".brief-entry").getByRole("img", picture).first().waitFor();
     await page.locator(".brief-entry").getByText("Figure 8, p. 1").first().waitFor();
     await exportNotes(page);
-    await eventually(() => JSON.stringify(sent("exportBrief"))).toContain('"picture":"data:image/png;base64,');
+    await eventually(() => JSON.stringify(sent("exportNotebook"))).toContain('"picture":"data:image/png;base64,');
   });
 });
 

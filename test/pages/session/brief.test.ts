@@ -5,7 +5,7 @@ import { expect, test } from "vitest";
 import { exportNotes, openGuidePart } from "#test/e2e/path-bar";
 import { guideExamplePath } from "#simulations/examples";
 import { findLab } from "#simulations/index";
-import type { ExportedBrief } from "#reading/export/export-brief";
+import type { ExportedNotebook } from "#reading/export/export-notebook";
 import { pathAnchor } from "#reading/model/anchor";
 import type { PathProgress } from "#reading/path/progress";
 import { movedTextBetween } from "#reading/season/moved-text";
@@ -57,9 +57,9 @@ test("the brief lists, replays and exports what the reader broke and guessed wro
     progress = withBrokenRule(progress, rule);
   progress = withGuess(progress, { lab: "paxos", id: wrong!.id }, "works");
   progress = withGuess(progress, { lab: "paxos", id: right!.id }, "breaks");
-  const exported: ExportedBrief[] = [];
+  const exported: ExportedNotebook[] = [];
   const { page } = await open(sessionFrom(storySource), progress, {
-    intercept: { exportBrief: (brief) => exported.push(brief) },
+    intercept: { exportNotebook: (brief) => exported.push(brief) },
   });
 
   const entries = page.locator(".brief-mishap");
@@ -210,11 +210,11 @@ test("the brief shades the recap lines, guesses and notes that its export omits"
         modified: "",
       }) as const,
   );
-  const exported: ExportedBrief[] = [];
+  const exported: ExportedNotebook[] = [];
   const { page } = await open(
     sessionFrom(shown),
     { ...atBrief, choices: { "predict:locks": 0, "predict:salaries": 0 } },
-    { notes, files: movedFiles(whole, shown), intercept: { exportBrief: (brief) => exported.push(brief) } },
+    { notes, files: movedFiles(whole, shown), intercept: { exportNotebook: (brief) => exported.push(brief) } },
   );
   await eventually(() => page.locator(".brief-mishap").count()).toBe(2);
   await eventually(() => page.locator(".brief-entry").count()).toBe(2);
@@ -239,10 +239,10 @@ test("a private scene is shaded on the stage, and its crossed-out sentence in th
   const whole = sourceWith("", `## Ours\n\n> [An island](figure:island)\n\n[${sentence}](rule:dynamo/overlap)\n`);
   const [session, files] = [sessionFrom(shown), movedFiles(whole, shown)];
   const seen = { sentence, harm: "A stale read", run: { lab: "dynamo", off: ["overlap"] } };
-  const exported: ExportedBrief[] = [];
+  const exported: ExportedNotebook[] = [];
   const { page } = await open(session, withBrokenRule(atBrief, { lab: "dynamo", id: "overlap", seen }), {
     files,
-    intercept: { exportBrief: (brief) => exported.push(brief) },
+    intercept: { exportNotebook: (brief) => exported.push(brief) },
   });
   await eventually(() => page.locator(".brief-mishap[data-private]").count()).toBe(1);
   await exportNotes(page);
@@ -257,14 +257,14 @@ test("a private scene is shaded on the stage, and its crossed-out sentence in th
 });
 
 test("the brief lists and exports the rules that the reader invented", async () => {
-  const exported: ExportedBrief[] = [];
+  const exported: ExportedNotebook[] = [];
   const invention = JSON.stringify({ design: ["B2", "B3"], beaten: ["latestVote"] });
   const { page } = await open(sessionFrom(storySource), atBrief, {
     prepare: (opened) =>
       opened
         .addInitScript((stored) => localStorage.setItem("idsrg invention paxos", stored), invention)
         .then(() => undefined),
-    intercept: { exportBrief: (brief) => exported.push(brief) },
+    intercept: { exportNotebook: (brief) => exported.push(brief) },
   });
   await eventually(() => page.locator(".brief-mishap").allTextContents()).toEqual([
     expect.stringMatching(/^§2\.1Hear from over half.*“Quorums overlap”\. See why$/),

@@ -1,7 +1,7 @@
 // "Discussion", "Notes" and the path's forward button.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import type { ExportedBrief } from "#reading/export/export-brief";
+import type { ExportedNotebook } from "#reading/export/export-notebook";
 import { outlineSteps } from "#reading/path/outline";
 import type { Note } from "#programs/wire/note";
 import { eventually } from "#test/e2e/panels";
@@ -155,9 +155,9 @@ test("links, notes and search results in the guide's former discussion select th
 });
 
 test("a private summary is not printed, and the export has its picture while the pane shows a run", async () => {
-  const exported = new Array<ExportedBrief>();
+  const exported = new Array<ExportedNotebook>();
   const { page, call, field } = await openAt(f4, "ready", {
-    intercept: { exportBrief: (brief) => exported.push(brief) },
+    intercept: { exportNotebook: (brief) => exported.push(brief) },
   });
   await call("playBeside", { lab: "raft" });
   await field("Summary").fill("Like our outage. #private");
@@ -174,7 +174,7 @@ test("a private summary is not printed, and the export has its picture while the
 
 test("the brief sends a question with its passage, and exports all but private notes", async () => {
   const sent = new Array<unknown>();
-  const exported = new Array<ExportedBrief>();
+  const exported = new Array<ExportedNotebook>();
   const { page, button, field, storedNotes } = await openAt(club, "ready", {
     drafts: [
       { id: "c", at: 1, replaces: [], draft: { type: "answer", key: "check:gone", text: "An answer", base: "" } },
@@ -199,7 +199,7 @@ test("the brief sends a question with its passage, and exports all but private n
       group: () => ({ name: "Tuesday Papers", ask: "club@example.org", canAddToAgenda: false, member: "Noor" }),
       sendQuestion: (question) =>
         sent.push(question) === 1 ? Promise.reject(new Error("No mail program.")) : { outcome: "Send the email." },
-      exportBrief: (brief) => exported.push(brief),
+      exportNotebook: (brief) => exported.push(brief),
     },
   });
   await step("the brief offers the drafts of questions that have been deleted", async () => {

@@ -213,7 +213,7 @@ describe("an export of the reader's own", () => {
         club.screen.errors.push(error.message),
       );
     },
-    brief: async (club) => (await annotated(club)).call("exportBrief", { title: "SECRET", subtitle: "", lists: [] }),
+    brief: async (club) => (await annotated(club)).call("exportNotebook", { title: "SECRET", subtitle: "", lists: [] }),
     annotations: (club) => annotated(club).then(() => club.services.run("idsrg.exportAnnotations", undefined)),
     "session with notes": async ({ services }) => {
       await (await openBoats(services)).change({ kind: "add", note: noteSaying("SECRET") });
@@ -298,7 +298,7 @@ describe("an export of the reader's own", () => {
   ])("of a brief does not name %s that is private", async (_, plain, tagged, written) => {
     const files = { [sessionFile]: clubFiles[sessionFile].replace(plain, tagged) };
     const { services, filesWith, settle } = await openClub({ files, user: savingTo(() => "/reader/out/a.html") });
-    await (await openBoats(services)).call("exportBrief", { title: "My notes on SECRET", subtitle: "", lists: [] });
+    await (await openBoats(services)).call("exportNotebook", { title: "My notes on SECRET", subtitle: "", lists: [] });
     await settle();
     expect(["My notes", "SECRET"].map((words) => filesWith(words, "/reader/out"))).toEqual([written, []]);
   });

@@ -3,7 +3,7 @@ import { beforeAll, describe, expect, it, vi } from "vitest";
 import { knownTextOf } from "#programs/host/library/known-text";
 import { selectNotes } from "#reading/export/note-selections";
 import type { NoteTarget } from "#reading/model/note";
-import { composeBrief, describeOmitted, exportedItems } from "#reading/export/brief";
+import { composeNotebook, describeOmitted, exportedItems } from "#reading/export/notebook";
 import { composePage } from "#reading/path/compose-page";
 import { outlineOf } from "#reading/path/outline";
 import { movedTextBetween } from "#reading/season/moved-text";
@@ -151,7 +151,7 @@ it("the brief keeps the notes on a reworded passage and a deleted question, but 
   const reworded = withMoved(body.replace("SECRET sank", "A storm hit"));
   const { services } = await openClub({ files: { ...Object.fromEntries(saved), ...reworded } });
   const { call, entry } = await openBoats(services);
-  const items = composeBrief(composePage(outlineOf(entry.session), {}), (await call("ready", {})).notes, {}).notes;
+  const items = composeNotebook(composePage(outlineOf(entry.session), {}), (await call("ready", {})).notes, {}).notes;
   expect(items.map(({ text }) => text).toSorted()).toEqual(["DELETED", "PLAIN", "REWORDED"]);
   expect(exportedItems(items, () => "").map(({ text }) => text)).toEqual(["PLAIN"]);
   expect(describeOmitted(items)).toBe("The export leaves out 2 notes on text that has changed.");
@@ -161,7 +161,7 @@ it("an exported brief has no comment from the session's title", async () => {
   const user: User = ({ kind, choices }) => (kind === "save" ? "/reader/out/brief.html" : choices[0]);
   const { services, filesWith, settle } = await openClub({ files, settings, user });
   const { call } = await openBoats(services);
-  await call("exportBrief", { title: "PLAIN %%SECRET%%", subtitle: "For us %%SECRET%%", lists: [] });
+  await call("exportNotebook", { title: "PLAIN %%SECRET%%", subtitle: "For us %%SECRET%%", lists: [] });
   await settle();
   expect(["My notes", "SECRET"].map((words) => filesWith(words, "/reader/out").length)).toEqual([1, 0]);
 });
@@ -191,7 +191,7 @@ it("no export quotes a passage that has left the session", async () => {
     { context: "in the guide · “SECRET sank the boats”", text: "MINE" },
     { context: "in the guide · “Oars row”", text: "PLAIN" },
   ];
-  await call("exportBrief", { title: "Brief", subtitle: "", lists: [{ title: "Notes", items }] });
+  await call("exportNotebook", { title: "Brief", subtitle: "", lists: [{ title: "Notes", items }] });
   await settle();
   expect(["PLAIN", "SECRET", "MINE"].map((words) => filesWith(words, "/reader/out").length)).toEqual([3, 0, 0]);
 });

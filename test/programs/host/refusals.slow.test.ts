@@ -237,7 +237,7 @@ describe("a private session is not exported", () => {
 
   it("as a brief", async () => {
     const { services, screen, settle } = await start({ files });
-    await (await openBoats(services)).call("exportBrief", { title: "", subtitle: "", lists: [] });
+    await (await openBoats(services)).call("exportNotebook", { title: "", subtitle: "", lists: [] });
     await settle();
     expect(screen.errors).toEqual([refusal]);
   });

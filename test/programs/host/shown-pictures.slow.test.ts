@@ -65,7 +65,7 @@ it("an exported note does not get the picture that a private note shows under th
   await change({ kind: "add", note: noteSaying(text) });
   await change({ kind: "add", note: noteSaying("![[My sketch.jpg]] #private", "n-2") });
   const items = [{ context: "", text }];
-  await call("exportBrief", { title: "Brief", subtitle: "", lists: [{ title: "Notes", items }] });
+  await call("exportNotebook", { title: "Brief", subtitle: "", lists: [{ title: "Notes", items }] });
   await settle();
   expect(disk.textsUnder("/reader/out")["brief.html"]).toContain("Shared My sketch.jpg");
 });
@@ -81,7 +81,7 @@ it("both HTML exports render a note as its card does, and no picture of a privat
   for (const [at, body] of texts.entries()) await change({ kind: "add", note: noteSaying(body, `n-${at}`) });
   await services.run("idsrg.exportSession", undefined);
   const items = texts.map((each) => ({ context: "", text: each }));
-  await call("exportBrief", { title: "Brief", subtitle: "", lists: [{ title: "Notes", items }] });
+  await call("exportNotebook", { title: "Brief", subtitle: "", lists: [{ title: "Notes", items }] });
   await settle();
   const exports = Object.values(disk.textsUnder("/reader/out"));
   expect(exports).toHaveLength(2);
@@ -115,7 +115,7 @@ async function exportPictures(name: string, format: string) {
   }
   const items = [text, commented].map((each) => ({ context: "", text: each }));
   if (format !== "brief") await services.run("idsrg.exportSession", undefined);
-  else await call("exportBrief", { title: "B", subtitle: "", lists: [{ title: "N", items }] });
+  else await call("exportNotebook", { title: "B", subtitle: "", lists: [{ title: "N", items }] });
   await settle();
   const { [name]: main = "", ...others } = disk.textsUnder("/reader/out");
   return { main, others };

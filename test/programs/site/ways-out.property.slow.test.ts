@@ -5,8 +5,8 @@ import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, it, onTestFinished } from "vitest";
 import { writeGroupPage } from "#reading/importer/write-page";
-import { briefAsMarkdown } from "#reading/export/brief-markdown";
-import { briefAsHtml } from "#reading/export/export-brief";
+import { notebookAsMarkdown } from "#reading/export/notebook-markdown";
+import { notebookAsHtml } from "#reading/export/export-notebook";
 import { createNoteRenderer } from "#reading/notes/note-html";
 import { renderHtmlExport } from "#reading/export/export-html";
 import { renderMarkdownExport } from "#reading/export/export-markdown";
@@ -18,9 +18,9 @@ import { agendaOf } from "#reading/meeting/render-agenda";
 import { hypothesisFiles } from "#reading/notes/hypothesis-file";
 import { readNotes } from "#reading/notes/notes";
 import { writeAnnotations } from "#reading/notes/notes-annotations";
-import { exportedItems } from "#reading/export/brief";
+import { exportedItems } from "#reading/export/notebook";
 import { publicSeason, publicSession } from "#reading/publishing/privacy";
-import { publicBrief } from "#reading/export/public-brief";
+import { publicNotebook } from "#reading/export/public-notebook";
 import { textAround } from "#reading/publishing/withheld-passages";
 import { calendar } from "#reading/schedule/calendar";
 import type { Season } from "#reading/model/session";
@@ -114,7 +114,7 @@ function expectOutputs(
   }));
   const questions = own.points.map((point) => ({ context: "", text: point.text }));
   const lists = [exportedItems(items, () => ""), questions].map((each) => ({ title: "List", items: each }));
-  const brief = publicBrief({ title: "Brief", subtitle: "", lists }, own);
+  const brief = publicNotebook({ title: "Brief", subtitle: "", lists }, own);
   const everything = [title, text, minutes, ...sharedNotes];
   const outputs = {
     html: [renderHtmlExport(season, session, registry, { ...options, css: "" }), everything],
@@ -125,10 +125,10 @@ function expectOutputs(
     annotations: [writeAnnotations(session, notes, { season: "club", member: "" }), sharedNotes],
     hypothesis: [JSON.stringify(hypothesisFiles(session, notes, "")), []],
     "brief as HTML": [
-      briefAsHtml(brief, { css: "", linkBase: "", renderNote: createNoteRenderer(season, session, registry) }),
+      notebookAsHtml(brief, { css: "", linkBase: "", renderNote: createNoteRenderer(season, session, registry) }),
       [plainNote, ...session.points.map((point) => point.text)],
     ],
-    "brief as Markdown": [briefAsMarkdown(brief, ""), [plainNote]],
+    "brief as Markdown": [notebookAsMarkdown(brief, ""), [plainNote]],
     calendar: [
       calendar(season, season.sessions, { stamp: 0, locale: "en-GB" })?.replaceAll("\r\n ", "") ?? "",
       [title],

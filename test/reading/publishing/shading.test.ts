@@ -5,7 +5,7 @@ import { checkGuide } from "#reading/guide-check/check-guide";
 import { addNotes, readNotes } from "#reading/notes/notes";
 import { renderPage } from "#reading/page/page";
 import { viewKey } from "#reading/path/answer-notes";
-import { composeBrief, isWithheld } from "#reading/export/brief";
+import { composeNotebook, isWithheld } from "#reading/export/notebook";
 import { composePage } from "#reading/path/compose-page";
 import { renderPath } from "#reading/path/render-path";
 import { isPrivateNote } from "#reading/publishing/privacy";
@@ -182,7 +182,7 @@ it("takes an unsaved answer to a private question for private", () => {
     ...path.steps.filter(({ part }) => part === "check").map(({ id }) => id),
     viewKey(path.topics[0]!.questions[1]!),
   ];
-  const { answers } = composeBrief(path, [], { drafts: Object.fromEntries(keys.map((key) => [key, "Mine"])) });
+  const { answers } = composeNotebook(path, [], { drafts: Object.fromEntries(keys.map((key) => [key, "Mine"])) });
   expect(answers.map(isWithheld)).toEqual([false, true, true]);
 });
 

@@ -2,6 +2,6 @@
 // never need.
 export { selectNotes } from "#reading/export/note-selections";
 export { toPlainText } from "#reading/export/plain-text";
-export { publicBrief } from "#reading/export/public-brief";
+export { publicNotebook } from "#reading/export/public-notebook";
 export { sharedQuestions } from "#reading/meeting/shared-questions";
 export { allPublished } from "#reading/publishing/withheld-passages";

@@ -3,7 +3,7 @@ import { renderNote } from "#reading/render/note-markdown";
 import type { NoteRenderer } from "#reading/notes/note-html";
 import type { LabRegistry } from "#reading/model/session";
 
-export { briefAsHtml } from "#reading/export/export-brief";
+export { notebookAsHtml } from "#reading/export/export-notebook";
 
 /** A page has no list of simulations, so a link to one is checked only when it is followed. */
 const anyLab: LabRegistry = { ids: [], lab: (id) => ({ title: id, scenarios: [], partial: true }) };

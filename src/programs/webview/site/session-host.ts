@@ -115,11 +115,11 @@ export function startSessionHost(data: SessionData): void {
     },
     copyLink: ({ anchor }) => copyToClipboard(withAnchor(pageUrl.href, anchor)),
     // A site lacks the style sheet that an exported picture needs.
-    exportBrief: async (brief) => {
-      const shown = (await loadPrivacyFilter()).publicBrief({ ...brief, svg: undefined });
-      const { briefAsHtml, browserNoteRenderer } = await loadNoteRenderer();
+    exportNotebook: async (notebook) => {
+      const shown = (await loadPrivacyFilter()).publicNotebook({ ...notebook, svg: undefined });
+      const { notebookAsHtml, browserNoteRenderer } = await loadNoteRenderer();
       const options = { css: "", linkBase: `${pageUrl.href}#`, renderNote: browserNoteRenderer(undefined) };
-      announce(downloadFile(`${data.id} (brief).html`, briefAsHtml(shown, options)));
+      announce(downloadFile(`${data.id} (brief).html`, notebookAsHtml(shown, options)));
     },
     ...askHandlers,
   };

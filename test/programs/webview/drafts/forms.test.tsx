@@ -1,6 +1,6 @@
 // What each form sends, keeps and discards, when one of its fields changes and when its request fails.
 import { describe, expect, it, vi } from "vitest";
-import type { BriefItem } from "#reading/export/brief";
+import type { NotebookItem } from "#reading/export/notebook";
 import { Publish } from "#programs/webview/meeting/recap-view.tsx";
 import type { Meeting } from "#programs/webview/meeting/use-meeting";
 import { MinutesStore } from "#programs/webview/meeting/minutes-store";
@@ -8,7 +8,7 @@ import { draftFromNote } from "#programs/webview/notes/note-drafts";
 import { NoteEditor } from "#programs/webview/notes/note-editor.tsx";
 import { NoteService } from "#programs/webview/notes/note-service";
 import { NewQuestion } from "#programs/webview/session/notes/ask-form.tsx";
-import { BriefEntry } from "#programs/webview/session/notes/brief-entry.tsx";
+import { NotebookEntry } from "#programs/webview/session/notes/notebook-entry.tsx";
 import { StrayDrafts } from "#programs/webview/session/notes/stray-drafts.tsx";
 import { createStore } from "#programs/webview/platform/store";
 import { askKey } from "#programs/webview/session/step-props";
@@ -47,7 +47,7 @@ function openPath() {
   const call = (method: string, params: object) => ({ sendQuestion })[method]!(params);
   const host = { drafts, notes, call, notesView: {}, group: async () => group };
   const props = { host, group, path: { session: "", readings: [], related: [] } } as unknown as Parameters<
-    typeof BriefEntry
+    typeof NotebookEntry
   >[0] &
     Parameters<typeof NewQuestion>[0];
   return { ...host, sendQuestion, disk, saved, props, bodies: () => saved.all().map((each) => each.body) };
@@ -56,8 +56,8 @@ function openPath() {
 describe("a question in the brief", () => {
   async function begin(action: string) {
     const path = openPath();
-    const item: BriefItem<Note> = { key: note.id, note, heading: "", passage: "terms", text: body };
-    const form = renderForm(path.drafts, () => <BriefEntry {...path.props} item={item} place="" />);
+    const item: NotebookItem<Note> = { key: note.id, note, heading: "", passage: "terms", text: body };
+    const form = renderForm(path.drafts, () => <NotebookEntry {...path.props} item={item} place="" />);
     await form.press(action);
     return { ...path, ...form };
   }
@@ -117,7 +117,7 @@ it("a new question that was sent, but could not join the notes, is offered until
   const { press, fill, text } = renderForm(drafts, () => (
     <>
       <NewQuestion {...props} />
-      <StrayDrafts {...props} brief={{ open: [], answers: [], notes: [] }} />
+      <StrayDrafts {...props} notebook={{ open: [], answers: [], notes: [] }} />
     </>
   ));
   disk.setFull(true);

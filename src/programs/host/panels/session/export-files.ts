@@ -1,4 +1,4 @@
-// The styles and the final message that the exports of a session and of a brief share.
+// The styles and the final message that the exports of a session and of a notebook share.
 import * as vscode from "vscode";
 import { baseName, readText } from "../../platform/files";
 import { openExported } from "../../platform/open-external";

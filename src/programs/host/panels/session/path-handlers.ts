@@ -2,13 +2,13 @@
 import * as vscode from "vscode";
 import { publicSession } from "#reading/publishing/privacy";
 import { errorMessage } from "#base/errors";
-import { briefAsMarkdown } from "#reading/export/brief-markdown";
-import { briefAsHtml, type ExportedBrief } from "#reading/export/export-brief";
+import { notebookAsMarkdown } from "#reading/export/notebook-markdown";
+import { notebookAsHtml, type ExportedNotebook } from "#reading/export/export-notebook";
 import { formatPlainCitation } from "#reading/model/citation";
 import { composePage } from "#reading/path/compose-page";
 import { outlineOf } from "#reading/path/outline";
 import { recallAnswer } from "#reading/path/recall";
-import { publicBrief } from "#reading/export/public-brief";
+import { publicNotebook } from "#reading/export/public-notebook";
 import type { pathCoreContract } from "#programs/wire/path";
 import type { RpcHandlers } from "#programs/wire/rpc";
 import type { SessionEntry } from "../../library/catalogue";
@@ -43,32 +43,32 @@ export function pathHandlers(services: Dependencies, entry: () => SessionEntry):
     },
     remarks: ({ reading }) => entry().remarks(reading),
     // Does not wait, because saving prompts the user.
-    exportBrief: (content) => {
-      exportBrief(services, entry(), content).catch((error: unknown) =>
+    exportNotebook: (content) => {
+      exportNotebook(services, entry(), content).catch((error: unknown) =>
         vscode.window.showErrorMessage(errorMessage(error)),
       );
     },
   };
 }
 
-async function exportBrief(
+async function exportNotebook(
   { library, notes, linkBase, paperProgress }: Dependencies,
   entry: SessionEntry,
-  brief: ExportedBrief,
+  notebook: ExportedNotebook,
 ): Promise<void> {
   refuseIfPrivate(entry);
   const { readings } = composePage(outlineOf(entry.session), paperProgress.pathIn(entry));
   const chosen = publicSession(entry.session).readings.filter(({ id }) => readings.some((each) => each.id === id));
-  const content = { ...brief, citations: chosen.map(formatPlainCitation) };
+  const content = { ...notebook, citations: chosen.map(formatPlainCitation) };
   const isMarkdown = ({ path }: vscode.Uri): boolean => /\.md$/i.test(path);
-  const shown = publicBrief(content, entry.session, knownTextOf(entry));
+  const shown = publicNotebook(content, entry.session, knownTextOf(entry));
   const written = await new GatheredNotes(notes, library).all(entry);
   const render = async (uri: vscode.Uri): Promise<string> => {
     const own = written.filter(({ author }) => author === undefined);
     const notePictures = await inlinePictures({ notes, library }, entry, publicNotes(own, knownTextOf(entry)));
-    if (isMarkdown(uri)) return briefAsMarkdown(shown, linkBase, notePictures);
+    if (isMarkdown(uri)) return notebookAsMarkdown(shown, linkBase, notePictures);
     const css = await stylesheet(library.extensionUri, "brief");
-    return briefAsHtml(shown, { css, linkBase, renderNote: entry.renderNote, notePictures });
+    return notebookAsHtml(shown, { css, linkBase, renderNote: entry.renderNote, notePictures });
   };
   const saved = await saveExport({
     name: `${stemOf(entry)} (brief).html`,

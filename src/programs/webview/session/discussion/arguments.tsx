@@ -1,7 +1,7 @@
 // What the reader can bring to the meeting, above the group's points: their own questions, and the guide's objections.
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { composeBrief, placeInGuide, placeOf } from "#reading/export/brief";
+import { composeNotebook, placeInGuide, placeOf } from "#reading/export/notebook";
 import { withCurlyQuotes } from "#reading/markdown/escape";
 import { shadingIf } from "#reading/markdown/shading-plugin";
 import { isOnAgenda } from "#reading/meeting/agenda-notes";
@@ -14,7 +14,7 @@ import { rendered, type StepProps } from "../step-props";
 
 /** Leaves out the questions that have a row below: those on a point or one of our questions, and those shared. */
 export function MyQuestions({ path, progress, notes, host }: StepProps<PathStep>): JSX.Element | null {
-  const questions = composeBrief(path, notes, progress).open.flatMap(({ note, prompt, text, passage }) =>
+  const questions = composeNotebook(path, notes, progress).open.flatMap(({ note, prompt, text, passage }) =>
     note?.kind === "question" && (prompt?.part ?? "read") === "read" && !note.target.point && !isOnAgenda(note)
       ? { note, text: withoutAnswers(text).trim() || `“${passage}”`, place: placeOf(note, path) }
       : [],

@@ -7,7 +7,7 @@ import { CreditNote } from "./credit-note";
 import { escapeProse, withCurlyQuotes } from "#reading/markdown/escape";
 import { shadingIf } from "#reading/markdown/shading-plugin";
 import { renderRelated } from "#reading/page/related";
-import { readingLabel } from "#reading/export/brief";
+import { readingLabel } from "#reading/export/notebook";
 import { type CheckStep, type DiscussStep, listedTopics, type Path, pointsOf, type Topic } from "#reading/path/path";
 import { withStepOpen } from "#reading/path/progress";
 import { castsFor } from "#reading/model/scene";

@@ -1,6 +1,6 @@
-// The reader's invented and crossed-out rules and their wrong guesses, as lists for their exported brief.
+// The reader's invented and crossed-out rules and their wrong guesses, as lists for their exported notebook.
 import { withFullStop } from "#base/text";
-import type { ExportedBrief } from "#reading/export/export-brief";
+import type { ExportedNotebook } from "#reading/export/export-notebook";
 import { writeRunLink } from "#programs/wire/link-text";
 import { byHand, mishapTitles } from "./mishap-lists";
 import type { Mishaps } from "./mishaps";
@@ -9,7 +9,7 @@ export async function exportedMishaps({
   invented,
   crossedOut,
   wrongGuesses,
-}: Mishaps): Promise<ExportedBrief["lists"]> {
+}: Mishaps): Promise<ExportedNotebook["lists"]> {
   const broken = crossedOut
     .filter(({ isPrivate }) => !isPrivate)
     .map(async ({ lab, rule, statement, ownRun, failure }) => ({

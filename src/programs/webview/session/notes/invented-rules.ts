@@ -1,4 +1,4 @@
-// The rules at which the reader arrived in “Invent it”, for their brief.
+// The rules at which the reader arrived in “Invent it”, for their notebook.
 import { flawsOf, repairsIn } from "#simulator/lab-kit/invent/design";
 import type { Lab, ProtocolRule } from "#simulator/lab-kit/lab";
 import type { Scene } from "#reading/model/scene";

@@ -1,4 +1,4 @@
-// The brief's lists of the rules that the reader invented or crossed out, and of their wrong guesses, with replays.
+// The notebook's lists of the rules that the reader invented or crossed out, and of their wrong guesses, with replays.
 import type { ComponentChildren, JSX } from "preact";
 import { withFullStop } from "#base/text";
 import { shadingIf } from "#reading/markdown/shading-plugin";

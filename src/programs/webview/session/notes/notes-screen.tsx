@@ -4,7 +4,7 @@ import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
 import { formatCount, joinList } from "#base/text";
 import { pathAnchor } from "#reading/model/anchor";
-import { type BriefItem, composeBrief, describeOmitted, exportedItems, placeOf } from "#reading/export/brief";
+import { type NotebookItem, composeNotebook, describeOmitted, exportedItems, placeOf } from "#reading/export/notebook";
 import { chosenNames, type ReadyStep } from "#reading/path/path";
 import { type AnnotationFilter, listAnnotations } from "#reading/notes/annotation-list";
 import { summaryStep } from "#reading/model/note";
@@ -27,8 +27,8 @@ import { useLoaded } from "../../ui/use-loaded";
 import type { StepProps } from "../step-props";
 import { TextAction } from "../text-action";
 import { addNote, NewQuestion } from "./ask-form";
-import { BriefEntry } from "./brief-entry";
-import { subjectOf, subjects } from "./brief-items";
+import { NotebookEntry } from "./notebook-entry";
+import { subjectOf, subjects } from "./notebook-items";
 import { DraftForm, questionActions } from "./draft-form";
 import { exportedMishaps } from "./exported-mishaps";
 import { KeyPicture } from "./key-picture";
@@ -64,17 +64,17 @@ export function NotesScreen(props: Props): JSX.Element {
   const notes = visibleNotes(useStore(host.notes));
   useStore(host.drafts);
   const typed = Object.fromEntries(host.drafts.all("answer").map(({ key, text }) => [key, text]));
-  const brief = composeBrief(path, notes, { ...progress, drafts: typed });
+  const notebook = composeNotebook(path, notes, { ...progress, drafts: typed });
   const sections = useSections(host, path, notes);
-  const place = ({ note }: BriefItem): string => {
+  const place = ({ note }: NotebookItem): string => {
     const paper = note?.citation && host.papers.loads.state.get(note.citation.reading)?.paper;
     return placeOf(note && paper ? paper.notes.withHeading(note) : note, path, note && sections.get(note.id));
   };
   const title = `My notes on ${joinList(chosenNames(path)) || path.title.replace(/: .*/s, "")}`;
   const subtitle = path.meeting === undefined ? "" : `For ${group.name ?? "the meeting"} on ${path.meeting}.`;
-  const written = Object.values(brief).flat();
+  const written = Object.values(notebook).flat();
   const omitted = describeOmitted(written);
-  const exportBrief = async (): Promise<void> => {
+  const exportNotebook = async (): Promise<void> => {
     const picture = drawn.current?.querySelector(".brief-picture svg");
     const pictures = new Map<string, string | undefined>();
     for (const note of notes.filter(({ citation }) => hasCrop(citation)))
@@ -84,10 +84,10 @@ export function NotesScreen(props: Props): JSX.Element {
       );
     const own = (list: keyof typeof titles) => ({
       title: titles[list],
-      items: exportedItems(brief[list], place, pictures),
+      items: exportedItems(notebook[list], place, pictures),
     });
     const plain = (texts: readonly string[]) => texts.map((text) => ({ context: "", text }));
-    await host.call("exportBrief", {
+    await host.call("exportNotebook", {
       title,
       subtitle,
       svg: picture ? new XMLSerializer().serializeToString(picture) : undefined,
@@ -109,15 +109,16 @@ export function NotesScreen(props: Props): JSX.Element {
   const isEmpty = loaded !== undefined && written.length + drafts.length + Object.values(mishaps).flat().length === 0;
   const summary = answerNoteOf(notes.toReversed(), summaryStep, undefined);
   const matching = filter && new Set(listAnnotations(notes, filter));
-  const isListed = ({ note }: BriefItem<Note>): boolean => !note || (note !== summary && (matching?.has(note) ?? true));
+  const isListed = ({ note }: NotebookItem<Note>): boolean =>
+    !note || (note !== summary && (matching?.has(note) ?? true));
   const noun = path.readings[0]?.noun ?? "paper";
-  const settled = [...brief.notes, ...brief.answers].filter(isListed);
-  const open = brief.open.filter(isListed);
+  const settled = [...notebook.notes, ...notebook.answers].filter(isListed);
+  const open = notebook.open.filter(isListed);
   const count = countOwnNotes(notes);
-  const entries = (items: readonly BriefItem<Note>[]): JSX.Element => (
+  const entries = (items: readonly NotebookItem<Note>[]): JSX.Element => (
     <ul>
       {items.map((item) => (
-        <BriefEntry key={item.key} {...props} item={item} place={place(item)} group={askedGroup} />
+        <NotebookEntry key={item.key} {...props} item={item} place={place(item)} group={askedGroup} />
       ))}
     </ul>
   );
@@ -145,7 +146,7 @@ export function NotesScreen(props: Props): JSX.Element {
           size={textSizeMenu(host.resizeText)}
           writeNote={() => composeOnStep(host.drafts, "note")}
           more={[
-            { title: "Export…", icon: "export", choose: () => announceFailure(exportBrief()) },
+            { title: "Export…", icon: "export", choose: () => announceFailure(exportNotebook()) },
             ...(host.editor ? [] : [{ title: "Print", choose: () => print() }]),
           ]}
         />
@@ -175,7 +176,7 @@ export function NotesScreen(props: Props): JSX.Element {
           {entries(open)}
           <AddQuestion {...props} />
           {askedGroup && <NewQuestion {...props} group={askedGroup} />}
-          <StrayDrafts {...props} brief={brief} />
+          <StrayDrafts {...props} notebook={notebook} />
         </section>
         {subjects.map((subject) => {
           const items = settled.filter((item) => subjectOf(item) === subject);

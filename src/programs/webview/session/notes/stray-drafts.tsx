@@ -1,15 +1,18 @@
 // Text that the reader typed for a question that has since been deleted, or that is no longer on their path.
 import type { JSX } from "preact";
 import { summaryStep } from "#reading/model/note";
-import type { Brief } from "#reading/export/brief";
+import type { Notebook } from "#reading/export/notebook";
 import type { ReadyStep } from "#reading/path/path";
 import { askKey, followUpKey, type StepProps } from "../step-props";
 import { addNote } from "./ask-form";
 import { DraftForm } from "./draft-form";
 
-export function StrayDrafts({ brief, ...props }: StepProps<ReadyStep> & { readonly brief: Brief }): JSX.Element | null {
+export function StrayDrafts({
+  notebook,
+  ...props
+}: StepProps<ReadyStep> & { readonly notebook: Notebook }): JSX.Element | null {
   const { drafts } = props.host;
-  const items = Object.values(brief).flat();
+  const items = Object.values(notebook).flat();
   const shown = new Set([
     askKey(),
     summaryStep,

@@ -4,7 +4,7 @@ import { useLayoutEffect, useState } from "preact/hooks";
 import { spellNumber } from "#base/text";
 import { firstLook, mostCited } from "#reading/papers/first-look";
 import { leadingSentences } from "#reading/papers/prose";
-import { readingLabel } from "#reading/export/brief";
+import { readingLabel } from "#reading/export/notebook";
 import type { Path, PathReading, ReadyStep } from "#reading/path/path";
 import type { Group } from "#programs/wire/meeting";
 import { Beside } from "../../pane/beside";

@@ -5,7 +5,7 @@ import type { IdeaCard } from "#reading/ideas/place-ideas";
 import type { PaperController } from "#programs/webview/pdf/paper-controller.tsx";
 import { Button } from "#programs/webview/ui/button.tsx";
 import { IdeaCardBody } from "../../ideas/idea-card";
-import { PaperOverview } from "./paper-overview";
+import { PaperGlance } from "./paper-glance";
 
 interface Props {
   readonly paper: PaperController;
@@ -28,7 +28,7 @@ export function UncitedPassage({ paper, idea, isAtTop, hide }: Props): JSX.Eleme
   if (idea) return <IdeaLink {...{ paper, idea }} />;
   return (
     <>
-      {isAtTop && <PaperOverview {...{ paper, text }} />}
+      {isAtTop && <PaperGlance {...{ paper, text }} />}
       <Button variant="link" class="cited-widen" onClick={hide}>
         Give the text the whole width
       </Button>

@@ -1,4 +1,4 @@
-// Renders the reader's brief as a standalone file, to print or to take to the meeting.
+// Renders the reader's notebook as a standalone file, to print or to take to the meeting.
 import { mapAroundFormulas, withoutParagraph } from "../markdown/quoted-formulas";
 import { escapeHtml } from "../markdown/escape";
 import type { NoteRenderer } from "../notes/note-html";
@@ -6,7 +6,7 @@ import type { Public } from "../publishing/privacy";
 import { type ExportContent, isSafeSvg } from "../render/printable";
 
 /** An item's `text` is Markdown, as in a note. Its `context` is its question or passage, and may be empty. */
-export interface ExportedBrief {
+export interface ExportedNotebook {
   readonly title: string;
   readonly subtitle: string;
   /** The papers' full citations. */
@@ -29,7 +29,7 @@ export interface ExportedBrief {
   }[];
 }
 
-export const withItems = (lists: ExportedBrief["lists"]): ExportedBrief["lists"] =>
+export const withItems = (lists: ExportedNotebook["lists"]): ExportedNotebook["lists"] =>
   lists.filter(({ items }) => items.length > 0);
 
 const layout =
@@ -38,7 +38,7 @@ const layout =
   "h2+ul{margin:0;padding:0;list-style:none}i{display:block;opacity:.8}svg,img{display:block;max-width:100%;height:auto}" +
   "pre{white-space:pre-wrap}h2+ul>li{padding:.6em 0;border-top:1px solid #8885;break-inside:avoid}";
 
-interface BriefOptions {
+interface NotebookOptions {
   /** Styles the picture and the notes' text. */
   readonly css: string;
   /** Completes the links to runs. */
@@ -50,9 +50,9 @@ interface BriefOptions {
 /** Makes a note keep only its links to the web. */
 const noSession: ExportContent = { session: "", readings: [], pictures: [], notes: [] };
 
-export function briefAsHtml(
-  { title, subtitle, citations = [], svg, lists }: Public<ExportedBrief>,
-  { css, linkBase, renderNote, notePictures }: BriefOptions,
+export function notebookAsHtml(
+  { title, subtitle, citations = [], svg, lists }: Public<ExportedNotebook>,
+  { css, linkBase, renderNote, notePictures }: NotebookOptions,
 ): string {
   const noteBody = (body: string): string =>
     `<div class="note-body">${renderNote({ body }, { paper: noSession, pictureUrl: (path) => notePictures?.get(path) })}</div>`;

@@ -1,7 +1,7 @@
 // How Notes groups its items, and what they quote.
 import { expect, it } from "vitest";
-import type { BriefItem } from "#reading/export/brief";
-import { quotationFor, subjectOf } from "#programs/webview/session/notes/brief-items";
+import type { NotebookItem } from "#reading/export/notebook";
+import { quotationFor, subjectOf } from "#programs/webview/session/notes/notebook-items";
 import type { Note } from "#programs/wire/note";
 
 it.each([
@@ -14,6 +14,6 @@ it.each([
   ["an answer", { prompt: { part: "check", ask: "Why?" } }, "discussion", "Why?"],
   ["a flagged question", { prompt: { part: "check", ask: "Why?" }, text: "", passage: "" }, "discussion", ""],
 ])("lists and quotes %s", (_, fields, subject, quotation) => {
-  const item = { passage: "a vote", text: "Mine", ...fields } as unknown as BriefItem<Note>;
+  const item = { passage: "a vote", text: "Mine", ...fields } as unknown as NotebookItem<Note>;
   expect([subjectOf(item), quotationFor(item)]).toEqual([subject, quotation]);
 });

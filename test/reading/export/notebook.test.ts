@@ -1,15 +1,15 @@
 import { expect, it } from "vitest";
 import { knownLabs } from "#programs/host/library/simulations/known-labs";
-import { briefAsMarkdown } from "#reading/export/brief-markdown";
-import { briefAsHtml, type ExportedBrief } from "#reading/export/export-brief";
+import { notebookAsMarkdown } from "#reading/export/notebook-markdown";
+import { notebookAsHtml, type ExportedNotebook } from "#reading/export/export-notebook";
 import { renderNote } from "#reading/render/note-markdown";
 import { noteSelections } from "#reading/export/note-selections";
 import type { Note } from "#reading/model/note";
 import { answerNoteBody, viewKey } from "#reading/path/answer-notes";
-import { composeBrief, exportedItems, placeOf, questionOf } from "#reading/export/brief";
+import { composeNotebook, exportedItems, placeOf, questionOf } from "#reading/export/notebook";
 import { composePage } from "#reading/path/compose-page";
 import { renderPath } from "#reading/path/render-path";
-import { publicBrief } from "#reading/export/public-brief";
+import { publicNotebook } from "#reading/export/public-notebook";
 import { withSharedQuestions } from "#reading/meeting/agenda-notes";
 import { sharedQuestionId } from "#reading/model/point-header";
 import { groupFile, groupSessions } from "#test/programs/host/group-sessions";
@@ -33,7 +33,7 @@ const onPage = (page: string, reading = "r1"): Note =>
 it("keeps what the reader wrote about a question that proposals have replaced", () => {
   const { id } = path.steps.find((step) => step.part === "check" && step.proposals)!;
   const answers = (notes: readonly Note[], drafts: Record<string, string>) =>
-    composeBrief(path, notes, { drafts }).answers.map(({ heading, text }) => [heading, text]);
+    composeNotebook(path, notes, { drafts }).answers.map(({ heading, text }) => [heading, text]);
   expect(answers([note("Why?\n\nBecause.", { answers: id })], {})).toEqual([["", "Why?\n\nBecause."]]);
   expect(answers([], { [id]: "Half" })).toEqual([["An earlier question", "Half"]]);
 });
@@ -52,7 +52,7 @@ it("lists each of the reader's notes once, in the order of the papers", () => {
       target: { session: "s1", point: "s1.members.1" },
     }),
   ];
-  const brief = composeBrief(path, notes, { drafts: { [second!.id]: "Half" } });
+  const brief = composeNotebook(path, notes, { drafts: { [second!.id]: "Half" } });
   expect(Object.values(brief).map((items) => items.map(({ text }) => text))).toEqual([
     ["Perhaps."],
     ["A deleted question?\n\nIts answer.", "Half", "My view."],
@@ -76,8 +76,8 @@ it.each([
   expect(placeOf(onPage("1", reading), composePage(full, {}))).toBe(place);
 });
 
-const asHtml = (brief: ExportedBrief, linkBase = ""): string =>
-  briefAsHtml(publicBrief(brief), {
+const asHtml = (brief: ExportedNotebook, linkBase = ""): string =>
+  notebookAsHtml(publicNotebook(brief), {
     css: "",
     linkBase,
     renderNote: ({ body }, options) =>
@@ -92,7 +92,7 @@ it("an exported brief keeps the reader's text as text, and omits a picture that 
   const brief = { title: "T", subtitle: "", svg: '<svg><a href="x"></a></svg>', lists };
   expect(asHtml(brief)).toContain('<li><i>&lt;u&gt;</i><div class="note-body"><p>Is &lt;b&gt; a tag?</p></div></li>');
   expect(asHtml(brief)).not.toMatch(/<svg|Notes/);
-  expect(briefAsMarkdown(publicBrief(brief), "")).toBe("# T\n\n## Questions\n\n> \\<u\\>\n\nIs \\<b> a tag?\n");
+  expect(notebookAsMarkdown(publicNotebook(brief), "")).toBe("# T\n\n## Questions\n\n> \\<u\\>\n\nIs \\<b> a tag?\n");
 });
 
 it("an export includes private notes, or those from elsewhere, only by a choice that says so", () => {
@@ -119,7 +119,7 @@ it.each([
 
 it("heads a note on a section with its paper and section, and says when a passage is in the guide", () => {
   const step = path.readings[1]!.steps[0]!;
-  const { notes } = composeBrief(path, [], { drafts: { [step.id]: "Half" } });
+  const { notes } = composeNotebook(path, [], { drafts: { [step.id]: "Half" } });
   expect(notes.map(({ heading }) => heading)).toEqual([`Spanner · ${step.name}`]);
   const quote = { exact: "Words", prefix: "", suffix: "", start: 0 };
   expect([placeOf(note("A", { target: { session: "s1", quote } }), path), placeOf(note("A"), path)]).toEqual([
@@ -132,7 +132,7 @@ it("an exported brief links to a run in both formats", () => {
   const items = [{ context: "", text: "It failed.", link: "/run?lab=raft&off=oneVote" }];
   const brief = { title: "T", subtitle: "", lists: [{ title: "What I broke", items }] };
   expect(asHtml(brief, "vscode://x")).toContain('<a href="vscode://x/run?lab=raft&amp;off=oneVote">Replay</a>');
-  expect(briefAsMarkdown(publicBrief(brief), "vscode://x")).toContain(
+  expect(notebookAsMarkdown(publicNotebook(brief), "vscode://x")).toContain(
     "[Replay](<vscode://x/run?lab=raft&off=oneVote>)",
   );
 });
@@ -149,7 +149,7 @@ it.each([
 it("a view on a question that was shared as a note shows that question, but neither stores nor exports it", () => {
   const question = { id: sharedQuestionId("n-1"), text: "Why SECRET?", by: "ada" };
   const withShared = composePage(withSharedQuestions(renderPath(season, session, knownLabs, "en-GB"), [question]), {});
-  const { answers } = composeBrief(withShared, [], { drafts: { [viewKey(question)]: "Because." } });
+  const { answers } = composeNotebook(withShared, [], { drafts: { [viewKey(question)]: "Because." } });
   expect(answers).toMatchObject([{ heading: "My view · Why SECRET?", text: "Because." }]);
   const exported = exportedItems(answers, () => "");
   expect(exported).toMatchObject([{ text: "Because." }]);

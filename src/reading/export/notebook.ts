@@ -1,7 +1,7 @@
 // Collects everything that the reader has written about a session's papers, for Notes and its export.
 import { typedFormulas } from "../markdown/quoted-formulas";
 import { formatCount, joinList } from "#base/text";
-import type { ExportedBrief } from "./export-brief";
+import type { ExportedNotebook } from "./export-notebook";
 import { byPosition, colourOf } from "../notes/annotation-list";
 import { isSummary, isUnresolved, type Note, placeName } from "../model/note";
 import { isSharedQuestionId } from "../model/point-header";
@@ -14,7 +14,7 @@ import type { ReaderRecord } from "../path/compose-page";
 /** The place on the path at which the reader was invited to write. */
 type Prompt = CheckStep | ReadStep | (GroupQuestion & { readonly part: "discuss" });
 
-export interface BriefItem<N extends Note = Note> {
+export interface NotebookItem<N extends Note = Note> {
   /** The key of the prompt's answer, or else the note's id. */
   readonly key: string;
   /** Absent while the text is only a draft. */
@@ -26,14 +26,14 @@ export interface BriefItem<N extends Note = Note> {
   readonly text: string;
 }
 
-export type Brief<N extends Note = Note> = Record<"open" | "answers" | "notes", readonly BriefItem<N>[]>;
+export type Notebook<N extends Note = Note> = Record<"open" | "answers" | "notes", readonly NotebookItem<N>[]>;
 
 /** The record's `drafts` take the place of the saved answers. */
-export function composeBrief<N extends Note>(
+export function composeNotebook<N extends Note>(
   path: Path,
   notes: readonly N[],
   record: Pick<ReaderRecord, "notes" | "drafts">,
-): Brief<N> {
+): Notebook<N> {
   const prompts: readonly Prompt[] = [
     ...path.readings.flatMap(({ steps }) => steps),
     // Proposals have no written answer, but the question that they replaced may have left an unsaved one.
@@ -42,7 +42,7 @@ export function composeBrief<N extends Note>(
       .filter(({ id, proposals }) => !proposals || record.drafts?.[id]),
     ...path.topics.flatMap(({ questions }) => questions.map((each) => ({ ...each, part: "discuss" as const }))),
   ];
-  const prompted = prompts.map((prompt): BriefItem<N> => {
+  const prompted = prompts.map((prompt): NotebookItem<N> => {
     const key = prompt.part === "discuss" ? viewKey(prompt) : prompt.id;
     const note = prompt.part === "discuss" ? viewNoteOf(notes, prompt) : answerNoteOf(notes, key, record.notes?.[key]);
     const text = record.drafts?.[key]?.trim() ?? answerIn(note?.body ?? "", questionOf(prompt));
@@ -52,7 +52,7 @@ export function composeBrief<N extends Note>(
   const others = notes
     .filter((note) => note.author === undefined && !used.has(note))
     .toSorted(inReadingOrder(path))
-    .map((note): BriefItem<N> => {
+    .map((note): NotebookItem<N> => {
       const passage = note.citation?.quotation || note.target.quote?.exact || "";
       const point = prompts.find(({ id }) => id === note.target.point);
       return {
@@ -64,7 +64,7 @@ export function composeBrief<N extends Note>(
       };
     });
   // A section's note is edited in the list, so it stays there while the reader clears it.
-  const isBeingEdited = ({ key, prompt }: BriefItem): boolean =>
+  const isBeingEdited = ({ key, prompt }: NotebookItem): boolean =>
     prompt?.part === "read" && record.drafts?.[key] !== undefined;
   const items = [...others, ...prompted.filter((item) => item.text !== "" || isOpen(item) || isBeingEdited(item))];
   const settled = items.filter((item) => !isOpen(item));
@@ -75,10 +75,10 @@ export function composeBrief<N extends Note>(
   };
 }
 
-const isOpen = ({ note }: BriefItem): boolean => note !== undefined && isUnresolved(note);
+const isOpen = ({ note }: NotebookItem): boolean => note !== undefined && isUnresolved(note);
 
 /** An answer remains one after its question has left the path. */
-const isAnswer = ({ key, note }: BriefItem): boolean => /^(?:check|point):/.test(note?.answers ?? key);
+const isAnswer = ({ key, note }: NotebookItem): boolean => /^(?:check|point):/.test(note?.answers ?? key);
 
 /** Returns the line with which the note that responds to a prompt starts. */
 export function questionOf(prompt: Prompt): string {
@@ -133,13 +133,13 @@ export function placeOf(note: Note | undefined, path: Path, section?: string): s
   return [name, !heading && section, figure, placeName(note.citation)].filter(Boolean).join(", ");
 }
 
-const isPrivate = ({ text, note, prompt }: BriefItem): boolean =>
+const isPrivate = ({ text, note, prompt }: NotebookItem): boolean =>
   privacyOfText(text) !== undefined || prompt?.isPrivate === true || (note !== undefined && isPrivateNote(note));
 
-export const isWithheld = (item: BriefItem): boolean => isPrivate(item) || item.note?.isOnGoneText === true;
+export const isWithheld = (item: NotebookItem): boolean => isPrivate(item) || item.note?.isOnGoneText === true;
 
 /** Returns a sentence about the items that an export leaves out. Empty if there are none. */
-export function describeOmitted(items: readonly BriefItem[]): string {
+export function describeOmitted(items: readonly NotebookItem[]): string {
   const privateCount = items.filter(isPrivate).length;
   const goneCount = items.filter(isWithheld).length - privateCount;
   const omitted = [
@@ -151,10 +151,10 @@ export function describeOmitted(items: readonly BriefItem[]): string {
 
 /** Leaves out what is withheld, and names the origin of whatever was written elsewhere. */
 export const exportedItems = (
-  items: readonly BriefItem[],
-  place: (item: BriefItem) => string,
+  items: readonly NotebookItem[],
+  place: (item: NotebookItem) => string,
   pictures: ReadonlyMap<string, string | undefined> = new Map(),
-): ExportedBrief["lists"][number]["items"] =>
+): ExportedNotebook["lists"][number]["items"] =>
   items
     .filter((item) => !isWithheld(item))
     .map((item) => {

@@ -4,7 +4,7 @@ import { useMemo, useState } from "preact/hooks";
 import { shadingIf } from "#reading/markdown/shading-plugin";
 import { isOnAgenda } from "#reading/meeting/agenda-notes";
 import { hasCrop, isUnresolved } from "#reading/model/note";
-import { type BriefItem, isWithheld, placeInGuide, questionOf } from "#reading/export/brief";
+import { type NotebookItem, isWithheld, placeInGuide, questionOf } from "#reading/export/notebook";
 import type { ReadStep, ReadyStep } from "#reading/path/path";
 import { withStepOpen } from "#reading/path/progress";
 import type { Group } from "#programs/wire/meeting";
@@ -23,18 +23,18 @@ import { DraftForm } from "./draft-form";
 import { AudienceMenu } from "../../notes/note-audience";
 import { NoteBody } from "../../notes/note-body";
 import { QuotedWords } from "../../notes/quoted-words";
-import { quotationFor } from "./brief-items";
+import { quotationFor } from "./notebook-items";
 import { withoutAnswers } from "#reading/model/asked-question";
 
 interface Props extends StepProps<ReadyStep> {
-  readonly item: BriefItem<Note>;
+  readonly item: NotebookItem<Note>;
   /** Where the note's passage is, such as "§5.3". Empty if it has none. */
   readonly place: string;
   /** Undefined while it is loading. */
   readonly group: Group | undefined;
 }
 
-export function BriefEntry(props: Props): JSX.Element {
+export function NotebookEntry(props: Props): JSX.Element {
   const { item, place, host } = props;
   const { note, prompt, heading, passage, text } = item;
   const isCode = note?.citation?.isCode;
@@ -86,7 +86,7 @@ export function BriefEntry(props: Props): JSX.Element {
 }
 
 /** An answer's note starts with its question, which the entry already shows. Undefined for a draft. */
-function answerHtml({ note, text }: BriefItem<Note>): string | undefined {
+function answerHtml({ note, text }: NotebookItem<Note>): string | undefined {
   const { body = "", html = "" } = note ?? {};
   if (body.trim() === text) return html;
   const [question] = /^<p>.*?<\/p>\n/s.exec(html) ?? [];
@@ -94,7 +94,7 @@ function answerHtml({ note, text }: BriefItem<Note>): string | undefined {
 }
 
 /** A draft is shown as typed. */
-function Answer(item: BriefItem<Note>): JSX.Element {
+function Answer(item: NotebookItem<Note>): JSX.Element {
   const answer = answerHtml(item);
   if (!answer) return <p class="brief-mine">{item.text}</p>;
   return (

@@ -1,7 +1,7 @@
-// Renders the reader's brief as Markdown.
+// Renders the reader's notebook as Markdown.
 import { collapseWhitespace } from "#base/text";
 import type { Public } from "../publishing/privacy";
-import { type ExportedBrief, withItems } from "./export-brief";
+import { type ExportedNotebook, withItems } from "./export-notebook";
 import { escapeRawHtml } from "../markdown/raw-html";
 import { escapeMarkdown } from "../markdown/text-as-markdown";
 import { withHeadingsDemoted } from "../notes/note-body";
@@ -11,8 +11,8 @@ import { withPictureUrls } from "../render/picture-links";
 import type { ExportContent } from "../render/printable";
 
 /** `linkBase` completes the links to runs. */
-export function briefAsMarkdown(
-  { title, subtitle, citations = [], lists }: Public<ExportedBrief>,
+export function notebookAsMarkdown(
+  { title, subtitle, citations = [], lists }: Public<ExportedNotebook>,
   linkBase: string,
   notePictures?: ExportContent["notePictures"],
 ): string {

@@ -19,7 +19,7 @@ interface Props {
   readonly text: PaperText;
 }
 
-export const PaperOverview = (props: Props): JSX.Element => (
+export const PaperGlance = (props: Props): JSX.Element => (
   <div class="paper-overview">
     <Claims {...props} />
     <KeyIdeas {...props} />

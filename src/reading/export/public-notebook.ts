@@ -1,8 +1,8 @@
-// The way out for a brief. Its page has left out the private notes, but cannot tell which of the session's texts are
+// The way out for a notebook. Its page has left out the private notes, but cannot tell which of the session's texts are
 // private, and has no parser for the gate. Each item goes whole or not at all.
 import { formatCount, lettersAndDigits } from "#base/text";
-import type { ExportedBrief } from "./export-brief";
-import { placeInGuide } from "./brief";
+import type { ExportedNotebook } from "./export-notebook";
+import { placeInGuide } from "./notebook";
 import type { Session } from "../model/session";
 import { hasDoubtfulLink } from "../publishing/doubtful-links";
 import { passesGate } from "../publishing/gate";
@@ -22,7 +22,7 @@ const quotationLengthMin = 12;
 const readingNames = (session: Session | undefined): string | undefined =>
   session?.readings.map(({ title }) => title).join("\n");
 
-type Item = ExportedBrief["lists"][number]["items"][number];
+type Item = ExportedNotebook["lists"][number]["items"][number];
 
 const answersIn = ({ scenes }: Session): readonly { readonly question: string; readonly text: string }[] =>
   scenes.flatMap(
@@ -43,11 +43,11 @@ function quotesPrivateText({ context }: Item, session: Session, { isGone }: Know
 }
 
 /** A website's sessions have nothing private, so it passes none. */
-export function publicBrief(
-  brief: ExportedBrief,
+export function publicNotebook(
+  notebook: ExportedNotebook,
   session?: Session,
   known = session ? textAround(session, { sessions: [] }) : allPublished,
-): Public<ExportedBrief> {
+): Public<ExportedNotebook> {
   const [written = "", shown = ""] = session?.publicVersion
     ? [session, session.publicVersion].map(shownTextOf).map(searchedLettersOf)
     : [];
@@ -64,16 +64,16 @@ export function publicBrief(
     !hasCommentMark(item.context + (item.code ?? "")) &&
     !hasDoubtfulLink(item.text, known) &&
     !(session && (isPrivateGuess(item, session) || quotesPrivateText(item, session, known)));
-  const lists = brief.lists.map(({ title, items }) => ({ title, items: items.filter(isShown) }));
-  const omitted = brief.lists.flatMap(({ items }) => items).length - lists.flatMap(({ items }) => items).length;
+  const lists = notebook.lists.map(({ title, items }) => ({ title, items: items.filter(isShown) }));
+  const omitted = notebook.lists.flatMap(({ items }) => items).length - lists.flatMap(({ items }) => items).length;
   // The title may name a private reading by its short name, which has no tag.
   const isTitlePrivate =
-    hasPrivateMarks(brief.title) || readingNames(session) !== readingNames(session?.publicVersion ?? session);
+    hasPrivateMarks(notebook.title) || readingNames(session) !== readingNames(session?.publicVersion ?? session);
   const subtitle = [
-    !hasPrivateMarks(brief.subtitle) && brief.subtitle,
+    !hasPrivateMarks(notebook.subtitle) && notebook.subtitle,
     omitted > 0 && `Leaves out ${formatCount(omitted, "item")} that may be private`,
   ];
-  const title = isTitlePrivate ? "My notes" : brief.title;
-  const shownBrief: ExportedBrief = { ...brief, title, subtitle: subtitle.filter(Boolean).join(" · "), lists };
-  return shownBrief as Public<ExportedBrief>;
+  const title = isTitlePrivate ? "My notes" : notebook.title;
+  const shownNotebook: ExportedNotebook = { ...notebook, title, subtitle: subtitle.filter(Boolean).join(" · "), lists };
+  return shownNotebook as Public<ExportedNotebook>;
 }

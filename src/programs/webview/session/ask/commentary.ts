@@ -14,14 +14,14 @@ import type { AnswerSource } from "./answer-source";
 import { Conversation } from "./conversation";
 import type { CommentaryWork, SimulationChoice } from "./conversations";
 import { drawCrops } from "./crops";
-import { type ExplainProps, loadPaperToExplain } from "./paper-to-explain";
+import { type PaperTaskProps, loadTaskPaper } from "./task-paper";
 import { writeSimulation } from "./simulation";
 
 /**
  * Starts or continues a paper's commentary, unless one is already being written. `simulates` is the initial state of
  * the checkbox that asks for a simulation.
  */
-export function writeCommentary(props: ExplainProps, simulates: boolean): void {
+export function writeCommentary(props: PaperTaskProps, simulates: boolean): void {
   const { reading, host } = props;
   const { editor } = host;
   const { commentaries } = host.conversations;
@@ -32,7 +32,7 @@ export function writeCommentary(props: ExplainProps, simulates: boolean): void {
     (before, change) => ({ ...before, ...change }),
   );
   const prepare = async (progress: CommentaryProgress): Promise<Prepared<CommentaryProgress, CommentaryChange>> => {
-    const paper = await loadPaperToExplain(props);
+    const paper = await loadTaskPaper(props);
     if (!paper) return { kind: "private" };
     ({ source } = paper);
     const { commentary, remarks, passages } = paper;

@@ -11,7 +11,7 @@ import { announceUnseen } from "../../ui/status";
 import { Conversation } from "./conversation";
 import type { SimulationStatus, SimulationWork } from "./conversations";
 import { drawCrops } from "./crops";
-import { type ExplainProps, loadPaperToExplain } from "./paper-to-explain";
+import { type PaperTaskProps, loadTaskPaper } from "./task-paper";
 import type * as Drafting from "./prepare-simulation";
 
 interface Options {
@@ -21,18 +21,18 @@ interface Options {
 }
 
 /** Does nothing if a simulation of this paper is already being written. */
-export function writeSimulation(props: ExplainProps, { route = "usual", passage }: Options = {}): void {
+export function writeSimulation(props: PaperTaskProps, { route = "usual", passage }: Options = {}): void {
   const reading = props.reading.id;
   const { editor, conversations } = props.host;
   const { simulations } = conversations;
   if (!editor || simulations.state.has(reading)) return;
   const status = createStore<SimulationStatus, SimulationStatus>({}, (_, next) => next);
-  let paper: Awaited<ReturnType<typeof loadPaperToExplain>>;
+  let paper: Awaited<ReturnType<typeof loadTaskPaper>>;
   const prepare = async (
     progress: SimulationProgress,
     signal: AbortSignal,
   ): Promise<Prepared<SimulationProgress, SimulationChange>> => {
-    paper = await loadPaperToExplain(props);
+    paper = await loadTaskPaper(props);
     if (!paper) return { kind: "private" };
     const { prepareSimulation, checkDraftedLab } = await importWithRetry<typeof Drafting>("drafting.js");
     const reports = paper.remarks.flatMap(({ remark }) => remark.simulation ?? []);

@@ -10,7 +10,7 @@ import { consentKeyOf, useConsentItems } from "../ask/consent";
 import { DraftedNotice } from "../drafted-notice";
 import { type PaperProps, rendered } from "../step-props";
 import { CitedClaims } from "../ask/cited-claims";
-import type { OfferProps } from "./explain-offer";
+import type { OfferProps } from "./commentary-offer";
 import type { Annotations } from "./use-annotations";
 
 type UnopenedProps = Pick<PaperProps, "paper"> & { readonly annotations: Annotations };

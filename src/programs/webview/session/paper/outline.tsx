@@ -6,7 +6,7 @@ import { type OutlineRow, outlineRows } from "#reading/papers/outline-rows";
 import type { ReadStep } from "#reading/path/path";
 import type { OutlineNode } from "../../pdf/bookmarks";
 import { IdeaList } from "../ideas/idea-list";
-import { ExplainButton, type OfferProps, offersCommentary } from "./explain-offer";
+import { CommentaryButton, type OfferProps, offersCommentary } from "./commentary-offer";
 import { FirstLook } from "./first-look";
 import { useOtherPaper } from "./other-paper";
 import { CitedPapers, FigureList } from "./outline-lists";
@@ -71,7 +71,7 @@ export function Outline(props: Props): JSX.Element {
         onKeyDown={(event) => event.target instanceof HTMLInputElement || moveFocus(event, "ArrowUp", "ArrowDown")}
       >
         {tab === "Sections" && <Sections {...props} />}
-        {tab === "About" && offersCommentary(props) && !props.own.commentary && <ExplainButton {...props} />}
+        {tab === "About" && offersCommentary(props) && !props.own.commentary && <CommentaryButton {...props} />}
         {tab === "About" && <FirstLook {...props} />}
         {tab === "Ideas" && <IdeaList {...{ paper, found, used }} />}
         {tab === "Figures" && content && <FigureList {...{ paper, figures, used }} pdf={content.pdf} />}

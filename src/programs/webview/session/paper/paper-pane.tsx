@@ -25,7 +25,7 @@ import { focusQuestionBox, QuestionBox } from "../ask/question-box";
 import { DraftedNotice, SimulationLabel } from "../drafted-notice";
 import { UnopenedRemarks, useDraftedItems } from "./drafted-remarks";
 import { useBodyClass } from "./use-body-class";
-import { ExplainOffer, type OfferProps, offersCommentary } from "./explain-offer";
+import { CommentaryOffer, type OfferProps, offersCommentary } from "./commentary-offer";
 import { Glossary } from "./glossary";
 import { ClipNote } from "../ideas/idea-card";
 import { type PaperProps, renderedWithImages } from "../step-props";
@@ -341,7 +341,7 @@ const withOffer = (props: Props, titles?: JSX.Element | false): JSX.Element | fa
   offersCommentary(props) ? (
     <div class="commentary-foot">
       {titles}
-      <ExplainOffer {...props} />
+      <CommentaryOffer {...props} />
     </div>
   ) : (
     titles

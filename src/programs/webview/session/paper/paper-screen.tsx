@@ -18,7 +18,7 @@ import { IdeaPopover } from "../ideas/idea-popover";
 import { WayBack } from "../ask/evidence-views";
 import { useStore } from "../../platform/store";
 import { useBodyClass } from "./use-body-class";
-import { ExplainButton, type OfferProps, offersCommentary } from "./explain-offer";
+import { CommentaryButton, type OfferProps, offersCommentary } from "./commentary-offer";
 import { Outline } from "./outline";
 import { sectionName } from "./step-facts";
 import { focusPages, type FollowedPlan, useFollowedPlan } from "./use-followed-plan";
@@ -125,7 +125,7 @@ export function PaperScreen(props: OfferProps & { readonly remarks: Remarks }): 
             isOpen={showsContents}
             press={showsContents ? closeContents : openContents}
           />
-          {!offersPane && offersCommentary(props) && <ExplainButton {...props} isInBar />}
+          {!offersPane && offersCommentary(props) && <CommentaryButton {...props} isInBar />}
           {hasListButton && !state.listed && (
             <NotesButton isSpare={hasGuide} press={() => actions.set({ listed: {} })} />
           )}

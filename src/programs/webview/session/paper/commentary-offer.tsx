@@ -34,7 +34,7 @@ interface ButtonProps extends PaperProps {
   readonly isInBar?: boolean;
 }
 
-export const ExplainButton = ({ used, isInBar, ...props }: ButtonProps): JSX.Element => (
+export const CommentaryButton = ({ used, isInBar, ...props }: ButtonProps): JSX.Element => (
   <Button
     variant={isInBar ? "link" : "primary"}
     class={isInBar ? "explain-in-bar" : ""}
@@ -48,7 +48,7 @@ export const ExplainButton = ({ used, isInBar, ...props }: ButtonProps): JSX.Ele
   </Button>
 );
 
-export function ExplainOffer(props: FootProps): JSX.Element {
+export function CommentaryOffer(props: FootProps): JSX.Element {
   const { host, reading, paper, annotations } = props;
   const commentary = useStore(host.conversations.commentaries).get(reading.id);
   const simulation = useStore(host.conversations.simulations).get(reading.id);
@@ -88,7 +88,7 @@ export function ExplainOffer(props: FootProps): JSX.Element {
       ) : (
         <p class="explain-row">
           <span>A language model can explain the hard passages and, if the paper has a protocol, simulate it.</span>
-          <ExplainButton {...props} />
+          <CommentaryButton {...props} />
         </p>
       )}
     </div>

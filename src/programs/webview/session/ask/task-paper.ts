@@ -6,9 +6,9 @@ import type { Commentary } from "#programs/wire/commentary";
 import type { PaperProps } from "../step-props";
 import { type AnswerSource, loadSource } from "./answer-source";
 
-export type ExplainProps = Pick<PaperProps, "path" | "reading" | "host">;
+export type PaperTaskProps = Pick<PaperProps, "path" | "reading" | "host">;
 
-interface PaperToExplain extends CommentarySetting {
+interface TaskPaper extends CommentarySetting {
   readonly title: string;
   readonly consentKey: string;
   readonly language: string | undefined;
@@ -19,7 +19,7 @@ interface PaperToExplain extends CommentarySetting {
 }
 
 /** Returns undefined if the paper is private. Rejects if it has no text. */
-export async function loadPaperToExplain({ path, reading, host }: ExplainProps): Promise<PaperToExplain | undefined> {
+export async function loadTaskPaper({ path, reading, host }: PaperTaskProps): Promise<TaskPaper | undefined> {
   const { editor } = host;
   const asked = { body: "", target: { session: path.session }, reading: reading.id };
   if (!editor || (await editor("isPrivateQuestion", asked)).isPrivate) return undefined;

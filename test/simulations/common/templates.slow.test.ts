@@ -35,7 +35,7 @@ const begun = /return todo\("[^"]*"\);/;
 
 const tutorial = readFileSync(join(root, "docs/reference/write-your-own-simulation.md"), "utf8");
 const blocks = [...tutorial.matchAll(/^```ts\n([^]*?)^```/gm)].map(([, code]) => code);
-const [proposal, ...snippets] = blocks;
+const [excerpt = "", proposal, ...snippets] = blocks;
 /** The template with the tutorial's proposal, and its picture and other code in place of the picture. */
 const followedTutorial = template("two-phase-commit")
   .replace('rule: "unanimous"', 'rule: "explicit" | "unanimous"')
@@ -109,6 +109,13 @@ it("the templates, the tutorial and copied built-ins type-check against the ship
   } finally {
     rmSync(folder, { recursive: true });
   }
+});
+
+it("the tutorial's excerpt has only lines of the example", () => {
+  const linesOf = (text: string): readonly string[] => text.split("\n").map((line) => line.trim());
+  const example = linesOf(template("two-phase-commit"));
+  expect(excerpt).toContain("onMessage");
+  expect(linesOf(excerpt).filter((line) => !example.includes(line))).toEqual([]);
 });
 
 it("the tutorial's picture shows each node's vote", () => {

@@ -59,7 +59,11 @@ export function writeDetailsPage() {
   const write = (name, from, change) => writeFileSync(resolve(root, "dist", name), change(readText(from)));
   const manifest = JSON.parse(readText("package.json"));
   write("details.md", "README.md", (readme) => detailsPageFrom(readme, manifest, process.env));
-  write("changelog.md", "CHANGELOG.md", (log) => withoutRelativeLinks(log, "CHANGELOG.md", manifest, process.env));
+  // A user who has only the package could not follow the log's links to the advisories.
+  const [advisories] = /^## Privacy advisories\n[^]*?(?=^## )/m.exec(readText("SECURITY.md"));
+  write("changelog.md", "CHANGELOG.md", (log) =>
+    withoutRelativeLinks(`${log}\n${advisories}`, "CHANGELOG.md", manifest, process.env),
+  );
   // An assistant writes the session and its guide together, so it gets both pages as one manual.
   write("write-a-session.md", "docs/reference/write-a-session.md", (text) =>
     withoutOthers(`${text}\n${readText("docs/reference/write-a-guide.md")}`),

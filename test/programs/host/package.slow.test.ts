@@ -127,10 +127,10 @@ describe("the .vsix package", () => {
     );
   });
 
-  it("has a change log without relative links, which the Marketplace cannot follow", () => {
+  it("has a change log with the privacy advisories, and without relative links, which the Marketplace cannot follow", () => {
     expect(packed).toContain("dist/changelog.md");
     const log = readFileSync(join(projectRoot, "dist/changelog.md"), "utf8");
-    expect(log).toMatch(/^# Changelog\n/);
+    expect(log).toMatch(/^# Changelog\n[^]*\n## Privacy advisories\n[^#]*\| 0\.14\.0 \|/);
     expect(log).not.toMatch(/\]\((?!https:)/);
   });
 

@@ -1,29 +1,19 @@
 // Finds what one of the presenter's notes is about in the paper.
 import { turnsIn } from "../model/asked-question";
 import { citedQuote, type Note } from "../model/note";
-import type { PdfBox } from "../model/pdf-box";
+import { areaOf, sharedArea } from "../model/pdf-box";
 import { firstLook, type PaperFigure } from "../papers/first-look";
 import { floatsCitedIn } from "../papers/reference";
 import { figureSpot, pageSpot, type ReadPaper, type Spot, spanSpot } from "./spots";
 
 type Citation = Note["citation"];
 
-const areaOf = ({ left, right, top, bottom }: PdfBox): number => Math.max(right - left, 0) * Math.max(top - bottom, 0);
-
-const overlapOf = (one: PdfBox, other: PdfBox): number =>
-  areaOf({
-    left: Math.max(one.left, other.left),
-    right: Math.min(one.right, other.right),
-    top: Math.min(one.top, other.top),
-    bottom: Math.max(one.bottom, other.bottom),
-  });
-
 /** Returns the figure that fills most of a marked area. */
 function figureUnder({ passages, labels }: ReadPaper, citation: Citation): PaperFigure | undefined {
   const area = citation?.area;
   if (!area) return undefined;
   return firstLook(passages.paper).figures.find(
-    ({ line, box }) => line.page === labels.pageOf(citation.page) && 2 * overlapOf(box, area) > areaOf(area),
+    ({ line, box }) => line.page === labels.pageOf(citation.page) && 2 * sharedArea(box, area) > areaOf(area),
   );
 }
 

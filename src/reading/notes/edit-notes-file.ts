@@ -10,6 +10,7 @@ import { withChildrenOutdented, withoutItemText } from "./note-nesting";
 import { escapeBody, escapeOpenComment, hasOpenComment } from "./note-text";
 import {
   annotationsHeading,
+  isAnnotationsHeading,
   bodyOf,
   type NoteBlock,
   noteBlocks,
@@ -157,9 +158,6 @@ function keptApart(file: NotesFile, at: number): NotesFile {
   const raw = `${gapAfter(rawTextOf(above), eol)}---${eol}${eol}${text.raw}`;
   return { eol, parts: parts.with(at, { kind: "text", raw }) };
 }
-
-const isAnnotationsHeading = (part: Part | undefined): boolean =>
-  part?.kind === "text" && part.raw.trimEnd() === annotationsHeading;
 
 /** Puts a heading between the summary and the first note. */
 export function withAnnotationsHeading({ parts, eol }: NotesFile): NotesFile {

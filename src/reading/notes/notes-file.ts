@@ -73,6 +73,9 @@ interface Context {
 
 export const annotationsHeading = "## Annotations";
 
+export const isAnnotationsHeading = (part: Part | undefined): boolean =>
+  part?.kind === "text" && part.raw.trimEnd() === annotationsHeading;
+
 /** A quick test. A link to a note, "[[a#^n-…]]", does not pass it. */
 export const mayHaveNotes = (text: string): boolean => /\s\^n-/.test(text);
 

@@ -9,7 +9,7 @@ import { frontMatterIn } from "./front-matter";
 import { trimBlankLines, trimBody } from "./note-body";
 import { boundariesIn } from "./note-extent";
 import { escapeProse, unescapeProse } from "./note-text";
-import { annotationsHeading, type NotesFile, type Part, rawTextOf } from "./notes-file";
+import { annotationsHeading, isAnnotationsHeading, type NotesFile, rawTextOf } from "./notes-file";
 
 /** A file is its head, followed by the text of each stretch and the note, or the notes' heading, that ends it. */
 interface Layout {
@@ -77,9 +77,6 @@ export function splitSummary(file: NotesFile): { readonly first: string; readonl
   const rest = [lines.slice(end).join("\n"), ...others].filter(Boolean).join("\n\n");
   return { first: lines.slice(0, end).join("\n").trimEnd(), rest };
 }
-
-const isAnnotationsHeading = (part: Part | undefined): boolean =>
-  part?.kind === "text" && part.raw.trimEnd() === annotationsHeading;
 
 /** Returns, by note id, the text of the reader's own heading that a note lies under. */
 export function headingsAboveNotes({ parts }: NotesFile): ReadonlyMap<string, string> {

@@ -2,7 +2,7 @@
 import type { Landmark } from "../model/note";
 import { withoutLabel } from "./captions";
 import { findFloats, type PaperFloat } from "./floats";
-import type { PdfBox } from "../model/pdf-box";
+import { areaOf, type PdfBox, sharedArea } from "../model/pdf-box";
 import { joinLines, type PaperLine } from "./lines";
 import type { PaperText } from "./paper-text";
 
@@ -25,14 +25,7 @@ const overlapMin = 0.3;
 const likenessMin = 0.6;
 const sightingsMax = 3;
 
-const sizeOf = ({ left, bottom, right, top }: PdfBox): number => Math.max(0, right - left) * Math.max(0, top - bottom);
-const overlapOf = (one: PdfBox, other: PdfBox): number =>
-  sizeOf({
-    left: Math.max(one.left, other.left),
-    bottom: Math.max(one.bottom, other.bottom),
-    right: Math.min(one.right, other.right),
-    top: Math.min(one.top, other.top),
-  }) / Math.min(sizeOf(one), sizeOf(other));
+const overlapOf = (one: PdfBox, other: PdfBox): number => sharedArea(one, other) / Math.min(areaOf(one), areaOf(other));
 
 const captionOf = ({ captionLines }: PaperFloat): string => joinLines(captionLines).slice(0, textLengthMax);
 

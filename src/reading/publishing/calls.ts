@@ -16,7 +16,7 @@ export const callService = new RegExp(
 );
 
 /** Without a colon, only a word with a digit is taken for the value. */
-const beforeValue = String.raw`[*_]*(?:\s*[:=][*_]*\s*|[ \t]*(?:\||\bis\b)?[ \t]*(?=[*_"“\x60]*\w*\d))`;
+export const beforeValue = String.raw`[*_]*(?:\s*[:=][*_]*\s*|[ \t]*(?:\||\bis\b)?[ \t]*(?=[*_"“\x60]*\w*\d))`;
 
 const anyOf = (...patterns: readonly string[]): RegExp => new RegExp(patterns.join("|"), "im");
 
@@ -60,19 +60,27 @@ export const locationsOf = (season: Schedule): readonly string[] =>
   [season, ...season.sessions].flatMap(({ where, call }) => [where ?? [], call ?? []].flat());
 
 /** Undoes Markdown's escapes, entities, and the percent signs with which a mail filter wraps a link in its own. */
-const plain = (text: string, ask: string | undefined): string =>
+export const plain = (text: string, ask: string | undefined): string =>
   decodeHTML((ask ? text.replaceAll(ask, "") : text).replaceAll("\\", ""))
     .replace(/%(?:25)*([2-7][\da-f])/gi, (_, code: string) => String.fromCharCode(parseInt(code, 16)))
     .replace(/\p{Cf}/gu, "");
 
 const withoutSchemeOrQuery = (url: string): string => url.replace(/^[\w+.-]+:\/\//, "").replace(/\/*(?:[?#].*)?$/, "");
 
-const labelledValue = new RegExp(String.raw`${credentialLabel}${beforeValue}\W*(\d[\d -]*\d\b|\w+)`, "gi");
+interface CallPatterns {
+  /** A join URL. */
+  readonly service: RegExp;
+  /** Whatever can only be part of an invitation. */
+  readonly detail: RegExp;
+  /** The source of a pattern for the label of a code or a meeting's number. */
+  readonly label: string;
+}
 
 /** Returns patterns for the meeting numbers and codes in a line about a call. A short code may recur by chance. */
-function codesIn(line: string, isLocation: boolean): readonly string[] {
+function codesIn(line: string, isLocation: boolean, { service, label }: CallPatterns): readonly string[] {
+  const labelledValue = new RegExp(String.raw`${label}${beforeValue}\W*(\d[\d -]*\d\b|\w+)`, "gi");
   const values = [...line.matchAll(labelledValue)].map(([, value = ""]) => value);
-  const paths = (line.match(anyUrl) ?? []).filter((url) => callService.test(url)).map(withoutSchemeOrQuery);
+  const paths = (line.match(anyUrl) ?? []).filter((url) => service.test(url)).map(withoutSchemeOrQuery);
   const numbers = [...paths, ...values, isLocation ? line : ""].flatMap(
     (each) => each.match(/(?<!\d)\d{3}[ -]?\d{3,4}[ -]?\d{3,4}(?!\d)/g) ?? [],
   );
@@ -91,19 +99,31 @@ export type CallTest = (text: string) => boolean;
  * in them, and beside the calls in `texts`, are recognised without their labels too. `ask` is the address for
  * questions, which is published on purpose.
  */
-export function definiteCallTest(locations: readonly string[], texts: readonly string[], ask?: string): CallTest {
-  const calls = locations.map(withoutMaps);
+export const definiteCallTest = (locations: readonly string[], texts: readonly string[], ask?: string): CallTest =>
+  callTestWith(
+    { service: callService, detail: callDetail, label: credentialLabel },
+    locations.map(withoutMaps),
+    texts,
+    ask,
+  );
+
+export function callTestWith(
+  patterns: CallPatterns,
+  calls: readonly string[],
+  texts: readonly string[],
+  ask?: string,
+): CallTest {
   const urls = calls.flatMap((each) => each.match(anyUrl) ?? []).map(withoutSchemeOrQuery);
-  const lines = texts.flatMap((text) => plain(text, ask).split("\n")).filter((line) => callDetail.test(line));
+  const lines = texts.flatMap((text) => plain(text, ask).split("\n")).filter((line) => patterns.detail.test(line));
   const known = [
     ...urls.filter(Boolean).map((url) => escapeRegExp(url) + (url.includes("/") ? "" : String.raw`(?!/\w)`)),
-    ...calls.flatMap((call) => codesIn(call, true)),
-    ...lines.flatMap((line) => codesIn(line, false)),
+    ...calls.flatMap((call) => codesIn(call, true, patterns)),
+    ...lines.flatMap((line) => codesIn(line, false, patterns)),
   ];
   const knownDetail = anyOf(String.raw`(?<![a-z\d]|\d\.)(?:${[...new Set(known), "(?!)"].join("|")})(?![a-z\d])`);
   return (text) => {
     const words = plain(text, ask);
-    return callDetail.test(words) || knownDetail.test(words);
+    return patterns.detail.test(words) || knownDetail.test(words);
   };
 }
 

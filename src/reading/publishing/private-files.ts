@@ -3,7 +3,7 @@ import { findFrontMatter } from "../markdown/front-matter";
 import { hasPrivateTag } from "./privacy";
 
 /** Any level of a nested tag counts, and so does "private-notes". Only a few common keywords of papers are exempt. */
-const privateAmongTags =
+export const privateAmongTags =
   /(?<![\p{L}\p{N}_-])private(?![_-]?(?:information[_-]?retrieval|set[_-]?intersection|key|cloud|blockchain|inference|learning|computation|aggregation))/iu;
 
 /** The properties by which vaults and site generators hold a page back, with the values that do so. */

@@ -3,15 +3,12 @@ import { allBlocks, type Block, type Fence, readBlocks, splitIntoLines } from ".
 import { findFrontMatter, withoutFrontMatter } from "../markdown/front-matter";
 import type { TextEdit } from "./edit-front-matter";
 import { endingInBlankLine, keepingLineEndings } from "../lossless";
+import { fenceCode } from "../markdown/code-quotation";
 
 export const keptLinesHeading = "Also on the group’s page";
 
 /** Wraps lines in a fence that none of them can close. */
-export function fenceKeptLines(lines: readonly string[]): string {
-  const longest = (lines.join("\n").match(/`+/g) ?? []).reduce((most, { length }) => Math.max(most, length), 2);
-  const fence = "`".repeat(longest + 1);
-  return `${fence}page\n${lines.join("\n")}\n${fence}`;
-}
+export const fenceKeptLines = (lines: readonly string[]): string => fenceCode(lines.join("\n"), "page");
 
 interface KeptFence {
   readonly fence: Fence;

@@ -10,7 +10,7 @@ import { isRemarksFile } from "#reading/session/remarks-file";
 import type { SessionFile } from "#reading/session/session-file";
 import { diffIndices } from "node-diff3";
 import { extentOf, withNested } from "../extent";
-import type { CallTest } from "./calls";
+import type { CallTest } from "#reading/publishing/calls";
 import { callTag } from "./private-blocks";
 import { privateFieldLines, privateReadingIds, withoutPrivateParts } from "./private-fields";
 import { isPrivateFile, withoutTaggedSeasonText } from "./private-files";

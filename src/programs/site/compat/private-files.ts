@@ -15,13 +15,10 @@ import {
 import { withoutComments } from "./comments";
 import { hasPrivateTag } from "#reading/publishing/privacy";
 import { hasRangeEnd, hasRangeMark, hasRangeStart } from "./private-ranges";
+import { privateAmongTags } from "#reading/publishing/private-files";
 
 /** Enough to finish the block of the first tag. The rest of a file need not be parsed. */
 const linesBelowTag = 40;
-
-/** Any level of a nested tag counts, and so does "private-notes". Only a few common keywords of papers are exempt. */
-const privateAmongTags =
-  /(?<![\p{L}\p{N}_-])private(?![_-]?(?:information[_-]?retrieval|set[_-]?intersection|key|cloud|blockchain|inference|learning|computation|aggregation))/iu;
 
 export const listsPrivate = (tags: string): boolean => privateAmongTags.test(tags);
 

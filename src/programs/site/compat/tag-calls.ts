@@ -2,7 +2,8 @@
 import { findFrontMatter } from "#reading/markdown/front-matter";
 import { readInlines } from "#reading/markdown/inline-model";
 import { callTag } from "./private-blocks";
-import { type CallTest, withheldText } from "./calls";
+import type { CallTest } from "#reading/publishing/calls";
+import { withheldText } from "#reading/publishing/location";
 
 /** `where` and `call` are treated apart, and the others locate the site's own pages. */
 const exemptField = /^["']?(?:where|call|id|site|ask)["']?\s*:.*(?:\n[ \t].*)*/gm;

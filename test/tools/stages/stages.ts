@@ -35,13 +35,13 @@ export function listStages(npm: Command): Readonly<Record<string, Stage>> {
   const runHost = "out/editor/run-host.mjs";
   return {
     build: { command: node("scripts/build.mjs", "--test", "--quick") },
-    lint: { command: script("lint"), needs: ["build"] },
-    types: { command: script("typecheck"), needs: ["build"] },
+    lint: { command: script("lint") },
+    types: { command: script("typecheck") },
     quick: { ...vitest("quick"), needs: ["build"] },
     posters: { command: node("scripts/build.mjs"), needs: ["build"] },
     package: { command: node("scripts/package.mjs"), needs: ["posters"] },
     editor: { command: node("out/editor/install.mjs"), needs: ["build"], needsLinux: true },
-    "project-lint": { command: script("lint:project"), needs: ["build"] },
+    "project-lint": { command: script("lint:project") },
     slow: { ...vitest("slow"), needs: ["posters"] },
     simulations: { ...vitest("simulations"), needs: ["build"] },
     pages: { ...vitest("pages"), needs: ["posters"], retries: true },

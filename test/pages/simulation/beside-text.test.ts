@@ -9,7 +9,8 @@ import { step } from "#test/editor/step";
 import { readAt, stageOf, untilStaged } from "../guide/article-parts";
 import { startEditor } from "../joined";
 import { besideText, printed } from "../paper-parts";
-import { openReadIt, openSession, shipped } from "../session-page";
+import { openReadIt, openSession } from "../session-page";
+import { canteen } from "./canteen";
 import { storedRuns } from "#programs/webview/pane/stored-runs";
 
 /** The page of a 1280×720 editor with its sidebar open. */
@@ -26,20 +27,20 @@ async function expectBeside(page: Page, text: Locator): Promise<void> {
 }
 
 test("a run that is taken over stays while the reader scrolls, and is one click away once it is closed", async () => {
-  const { page, call, editor } = await openSession(shipped(2), { viewport });
+  const { page, call, editor } = await openSession(canteen, { viewport });
   await page.emulateMedia({ reducedMotion: "reduce" });
   const pane = simulationBeside(page);
   const crashed = pane.getByRole("button", { name: /^Node Lima ?, down/ });
-  const loops = "Try to keep two majorities apart";
-  await readAt(page.getByText(/^Rome cannot tell/), 0.1);
-  await untilStaged(page, "Rome gives up its coffee");
+  const loops = "Two majorities overlap";
+  await readAt(page.getByText(/^The second leader/), 0.1);
+  await untilStaged(page, "A second leader yields");
   await editor.settled();
   const pictured = await stageOf(page).locator(".stage-picture").getAttribute("data-step");
   await takeControls(page);
   expect(await playerIn(page).getAttribute("data-step")).toBe(pictured);
   expect(await stageOf(page).locator("svg").count()).toBe(0);
   await step("a switch in the text changes that run, and changes it back", async () => {
-    const name = /^A leader that hears/;
+    const name = /^A leader adopts/;
     await page.getByRole("switch", { name }).first().click();
     await page.getByRole("switch", { name, checked: false }).first().waitFor();
     await pane.getByRole("button", { name: "Rules 1 off" }).waitFor();
@@ -50,7 +51,7 @@ test("a run that is taken over stays while the reader scrolls, and is one click 
   await step("the next passage's instruction looks inactive, and brings its picture", async () => {
     await pane.getByRole("button", { name: /^Node Lima/ }).click();
     await crashed.waitFor();
-    await readAt(page.getByText(/^It is no different/));
+    await readAt(page.getByText(/^Five canteens/));
     await editor.settled();
     expect(await crashed.isVisible()).toBe(true);
     await page.locator(".instruction.is-inactive", { hasText: "Drag the loops" }).click();
@@ -69,7 +70,7 @@ test("a run that is taken over stays while the reader scrolls, and is one click 
     await call("playBeside", { lab: "durability" });
     await pane.locator(".study").waitFor();
     await page.locator(".to-ready").click();
-    await page.getByRole("button", { name: /^Paxos.*, from “Rome gives up its coffee”/ }).click();
+    await page.getByRole("button", { name: /^Paxos.*, from “A second leader yields”/ }).click();
     await crashed.waitFor();
   });
   await step("the divider moves by pointer and by keyboard", async () => {
@@ -86,15 +87,15 @@ test("a run that is taken over stays while the reader scrolls, and is one click 
 
 test("a picture that is taken over keeps its width, four fifths of its height, and the word “voted”", async () => {
   // The page of a 1366×768 editor.
-  const { page } = await openSession(shipped(2), { viewport: { width: 1018, height: 671 } });
+  const { page } = await openSession(canteen, { viewport: { width: 1018, height: 671 } });
   await page.emulateMedia({ reducedMotion: "reduce" });
   const measure = async (pane: Locator) => {
     const picture = pane.locator("svg.scene");
     await eventually(() => picture.getByText("voted", { exact: true }).count()).toBe(4);
     return (await picture.boundingBox())!;
   };
-  await readAt(page.getByText(/^Rome cannot tell/), 0.1);
-  await untilStaged(page, "Rome gives up its coffee");
+  await readAt(page.getByText(/^The second leader/), 0.1);
+  await untilStaged(page, "A second leader yields");
   await stageOf(page).getByRole("slider").press("End");
   const before = await measure(stageOf(page));
   await takeControls(page);
@@ -104,10 +105,10 @@ test("a picture that is taken over keeps its width, four fifths of its height, a
 });
 
 test("a link's run stays beside the guide, until the reader closes it", async () => {
-  const { page, window, editor } = await openSession(shipped(2), { viewport });
+  const { page, window, editor } = await openSession(canteen, { viewport });
   const run = () => window.inHost(({ labs }) => labs.open({ lab: "paxos" }, { source: { kind: "text" } }));
   const pane = simulationBeside(page);
-  const paragraph = page.getByText(/^Wasn.t Rome lucky/);
+  const paragraph = page.getByText(/^Any two canteens/);
   await readAt(paragraph);
   const place = await standing(page.mainFrame());
   await run();
@@ -136,7 +137,7 @@ test("a link's run stays beside the guide, until the reader closes it", async ()
   await step("Escape closes the rules first, and scrolling leaves the run", async () => {
     await page.keyboard.press("Escape");
     await pane.getByRole("list", { name: "Rules" }).waitFor({ state: "detached" });
-    await readAt(page.getByText(/^Now let Oslo live/));
+    await readAt(page.getByText(/^A broken link/));
     await editor.settled();
     expect([await pane.isVisible(), await stageOf(page).isVisible()]).toEqual([true, false]);
   });
@@ -152,7 +153,7 @@ test("a link's run stays beside the guide, until the reader closes it", async ()
     await page.getByRole("button", { name: "Use the whole width" }).click();
     await window.run("idsrg.openGuide");
     await pane.locator(".player:not(.with-column)").waitFor();
-    await readAt(page.getByText(/^Now let Oslo live/));
+    await readAt(page.getByText(/^A broken link/));
   });
   await step("Escape brings back the picture for the text that is now being read, and loses no move", async () => {
     await nodes(page.mainFrame()).last().click();
@@ -182,12 +183,12 @@ test("a link's run stays beside the guide, until the reader closes it", async ()
 
 test("a point stays where it is while its run opens, and an answer brings the guide's picture back", async () => {
   const path = { isOpen: true, done: [], at: "discuss" };
-  const { page, window } = await openSession(shipped(3), { viewport, path });
-  const point = await openPoint(page, "s3.optimization.4");
+  const { page, window } = await openSession(canteen, { viewport, path });
+  const point = await openPoint(page, "own.stock.1");
   const before = (await point.boundingBox())!.y;
   await page
     .locator(".beside")
-    .getByRole("link", { name: /only the learner adapts/ })
+    .getByRole("link", { name: /a new drink arrives/ })
     .click();
   await simulationBeside(page).locator(".study").waitFor();
   expect(Math.abs((await point.boundingBox())!.y - before)).toBeLessThan(3);
@@ -199,7 +200,7 @@ test("a point stays where it is while its run opens, and an answer brings the gu
 });
 
 test("the way on from a win is in view, and the picture keeps its size", async () => {
-  const { page, window } = await openSession(shipped(2), { viewport });
+  const { page, window } = await openSession(canteen, { viewport });
   await window.inHost(({ labs }) => labs.open({ lab: "f4" }, { source: { kind: "text" } }));
   const pane = simulationBeside(page);
   await pane.getByRole("button", { name: "Break it" }).click();
@@ -214,7 +215,7 @@ test("the way on from a win is in view, and the picture keeps its size", async (
 });
 
 test("it can be resumed beside each part of the session, and below the text in a narrow window", async () => {
-  const { page, window } = await openSession(shipped(2), { viewport });
+  const { page, window } = await openSession(canteen, { viewport });
   await window.inHost(() => window.execute("idsrg.runSimulation.paxos"));
   for (const [name, text] of [
     ["Paper", ".paper-plan > .split-text"],
@@ -235,7 +236,7 @@ test("it can be resumed beside each part of the session, and below the text in a
 });
 
 test("beside a PDF it is the same simulation, and the pages stay in view", async () => {
-  const { page, window } = await openReadIt(shipped(2), printed, { viewport: { width: 1232, height: 623 } });
+  const { page, window } = await openReadIt(canteen, printed, { viewport: { width: 1232, height: 623 } });
   await page.locator(".read-paper[aria-busy=false]").waitFor();
   await window.inHost(() => window.execute("idsrg.runSimulation.paxos"));
   await simulationBeside(page).getByRole("navigation", { name: "Acts" }).waitFor();
@@ -244,7 +245,7 @@ test("beside a PDF it is the same simulation, and the pages stay in view", async
 });
 
 test("it keeps the focus during a meeting, and Escape closes it and leaves the meeting's screen", async () => {
-  const { page, window, call, editor } = await openSession(shipped(2), { viewport });
+  const { page, window, call, editor } = await openSession(canteen, { viewport });
   await call("discuss", {});
   const meeting = page.locator(".meeting");
   await meeting.getByRole("heading").first().waitFor();
@@ -259,7 +260,7 @@ test("it keeps the focus during a meeting, and Escape closes it and leaves the m
 });
 
 test("a move is stored at once, and another tab's run does not replace it after a reload", async () => {
-  const { page, window, editor, entry } = await openSession(shipped(2), { viewport });
+  const { page, window, editor, entry } = await openSession(canteen, { viewport });
   await window.inHost(({ labs }) => labs.open({ lab: "raft" }, { source: { kind: "text" } }));
   await page.getByRole("button", { name: /^Node S3/ }).click();
   await eventually(() => storedRuns(window.services.paperProgress.pathIn(entry)).length).toBe(1);
@@ -273,7 +274,7 @@ test("a move is stored at once, and another tab's run does not replace it after 
 });
 
 test("a simulation that is not pictured starts in the session's cast, and resumes after another", async () => {
-  const { page, call } = await openReadIt(shipped(4), undefined, { viewport });
+  const { page, call } = await openReadIt(canteen, undefined, { viewport });
   await page.locator(".plan-chart").waitFor();
   await call("playBeside", { lab: "raft" });
   await page.getByRole("button", { name: /^Node S3/ }).click();
@@ -285,27 +286,27 @@ test("a simulation that is not pictured starts in the session's cast, and resume
 });
 
 test("a row of the reading plan leads to its section's commentary", async () => {
-  const { page } = await openReadIt(shipped(2), undefined, { viewport });
-  await page.getByRole("button", { name: /^§2\.3 The Basic Protocol \d+ min/ }).click();
-  const heading = page.locator(".plan-notes li[data-being-read]:focus > h3", { hasText: "§2.3" });
+  const { page } = await openReadIt(canteen, undefined, { viewport });
+  await page.getByRole("button", { name: /^§2 Ballots \d+ min/ }).click();
+  const heading = page.locator(".plan-notes li[data-being-read]:focus > h3", { hasText: "§2" });
   await eventually(async () => (await heading.boundingBox())!.y).toBeLessThan(150);
 });
 
 test("without its PDF, the pane follows the commentary on the paper's sections", async () => {
-  const { page, window } = await openReadIt(shipped(3), undefined, { viewport });
+  const { page, window } = await openReadIt(canteen, undefined, { viewport });
   await page.locator(".plan-chart").waitFor();
-  await page.locator(".plan-notes h3", { hasText: "§5.1" }).evaluate((heading) => {
+  await page.locator(".plan-notes h3", { hasText: "§3" }).evaluate((heading) => {
     heading.closest(".split-text")!.scrollBy(0, heading.getBoundingClientRect().top - 180);
   });
   await besideText(page).locator("svg.scene").waitFor();
   await takeControls(page);
-  await eventually(async () => JSON.stringify(await window.tabs[0]?.savedState())).toContain('"name":"§5.1"');
+  await eventually(async () => JSON.stringify(await window.tabs[0]?.savedState())).toContain('"name":"§3"');
 });
 
 test("a command starts the lesson at its passage, and one click brings back the earlier place and run", async () => {
-  const { page, window, editor, entry } = await openSession(shipped(2), { viewport });
+  const { page, window, editor, entry } = await openSession(canteen, { viewport });
   const fromRow = (lab: string) => window.inHost(({ labs }) => labs.open({ lab }, { source: { kind: "row", entry } }));
-  await readAt(page.getByText(/^Rome cannot tell/), 0.1);
+  await readAt(page.getByText(/^The second leader/), 0.1);
   await takeControls(page);
   await simulationBeside(page)
     .getByRole("button", { name: /^Node Lima/ })
@@ -326,9 +327,9 @@ test("a command starts the lesson at its passage, and one click brings back the 
 });
 
 test("Continue returns from a simulation's entry to the bookmark", async () => {
-  const { page, window, editor, entry } = await openSession(shipped(2), { viewport });
-  await readAt(page.getByText(/^Rome cannot tell/), 0.1);
-  await untilStaged(page, "Rome gives up its coffee");
+  const { page, window, editor, entry } = await openSession(canteen, { viewport });
+  await readAt(page.getByText(/^The second leader/), 0.1);
+  await untilStaged(page, "A second leader yields");
   await editor.settled();
   const { block } = await standing(page.mainFrame());
   await window.inHost(({ labs }) => labs.open({ lab: "consistency" }, { source: { kind: "row", entry } }));
@@ -340,10 +341,8 @@ test("Continue returns from a simulation's entry to the bookmark", async () => {
 });
 
 test("a link to a scene's run focuses the passage's text, and not its hidden cue", async () => {
-  const { page, window, entry } = await openSession(shipped(4), { viewport });
-  const cues = entry.session.scenes.flatMap(({ cue }) => (cue.kind === "run" ? [cue.target] : []));
-  const own = entry.session.entries.find(({ run }) => run.lab === "truetime")?.run.scenario;
-  const { lab, scenario } = cues.find((cue) => cue.lab === "truetime" && cue.scenario !== own)!;
+  const { page, window, entry } = await openSession(canteen, { viewport });
+  const [lab, scenario] = ["truetime", "far-master"];
   await window.inHost(({ labs }) => labs.open({ lab, scenario }, { source: { kind: "row", entry } }));
   await page.locator('[data-cue^="lab:truetime"] + p:focus').waitFor();
   expect(window.services.paperProgress.pathIn(entry).chosen).toBeUndefined();
@@ -351,11 +350,11 @@ test("a link to a scene's run focuses the passage's text, and not its hidden cue
 });
 
 test("a link to the paper that the reader has not chosen opens it with its plan", async () => {
-  const { page, call, editor, window, entry } = await openSession(shipped(4), { viewport });
-  await call("showPaper", { reading: "corbett-spanner" });
-  await page.locator(".plan-notes h3", { hasText: "TrueTime" }).first().waitFor();
+  const { page, call, editor, window, entry } = await openSession(canteen, { viewport });
+  await call("showPaper", { reading: "clocks" });
+  await page.locator(".plan-notes h3", { hasText: "Closing Time" }).first().waitFor();
   await editor.settled();
-  expect(window.services.paperProgress.pathIn(entry).chosen).toEqual(["corbett-spanner"]);
+  expect(window.services.paperProgress.pathIn(entry).chosen).toEqual(["clocks"]);
 });
 
 test("it has a tab of its own for those who ask", async () => {

@@ -4,7 +4,8 @@ import { sessionFrom } from "../session-page";
 /** Gives each passage room to scroll, and the text the 300 words that make it a guide. */
 const filler = Array.from(
   { length: 4 },
-  () => "The kettle boils, the cups are rinsed, and another round of messages crosses the sea before anything is poured.",
+  () =>
+    "The kettle boils, the cups are rinsed, and another round of messages crosses the sea before anything is poured.",
 ).join("\n\n");
 
 export const canteen = sessionFrom(`---

@@ -132,7 +132,7 @@ describe.each([
   test.each(withoutParts(testedStudies).map((one) => [one.id, one] as const))("%s fits", async (id, study) => {
     const { page, call } = lab;
     const [first, ...others] = groupFindings(study).featured;
-    for (const finding of [first!, ...sampleOf(id, 4, others, size.width / 100)]) {
+    for (const finding of [first!, ...sampleOf(id, 4, others, size.width / 100 + 1)]) {
       await call("show", { lab: id, scenario: finding.id });
       const shown = page.locator(`.study[aria-label$=${JSON.stringify(`: ${finding.title}`)}]`);
       await shown.locator(".chart-marks, .study-lead .exhibit").first().waitFor();

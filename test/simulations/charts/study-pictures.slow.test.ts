@@ -81,14 +81,18 @@ describe.each(pictured)("the picture of $study.id/$finding.id", ({ study, findin
     other.headline === picture.headline && other.describe === picture.describe;
   if (!picture.ignoresSettings && pictured.find((each) => isVariant(each.picture))?.finding === finding)
     it("is legible with each setting at its extremes", () => {
-      const problems = sampleOf(study.id, 3, [...study.parameters.entries()], study.findings.indexOf(finding)).flatMap(
-        ([turn, parameter]) =>
-          oneIn(2, extremesOf(parameter), turn + study.findings.indexOf(finding)).flatMap((value) => {
-            const data = framesOf(picture, settingsWith({ [parameter.id]: value }), openingSeed(finding)).at(-1);
-            return problemsOf(pictureDrawing(picture, data), turn).map(
-              (problem) => `${parameter.id}=${value}, ${problem}`,
-            );
-          }),
+      const problems = sampleOf(
+        study.id,
+        3,
+        [...study.parameters.entries()],
+        study.findings.indexOf(finding) + 1,
+      ).flatMap(([turn, parameter]) =>
+        oneIn(2, extremesOf(parameter), turn + study.findings.indexOf(finding)).flatMap((value) => {
+          const data = framesOf(picture, settingsWith({ [parameter.id]: value }), openingSeed(finding)).at(-1);
+          return problemsOf(pictureDrawing(picture, data), turn).map(
+            (problem) => `${parameter.id}=${value}, ${problem}`,
+          );
+        }),
       );
       expect(problems).toEqual([]);
     });

@@ -173,7 +173,7 @@ describe.each(testedLabs.filter(({ invention }) => invention))("inventing $id", 
   });
 
   it("plays a repair on to a harmless ending if it is kept, and to the harm if it is not", () => {
-    for (const [game, { attack, flaw }] of sampleOf(lab.id, 4, roundsIn(games), 0))
+    for (const [game, { attack, flaw }] of sampleOf(lab.id, 4, roundsIn(games), 1))
       for (const repair of flaw.repairs.filter(({ id }) => !game.beaten.includes(id))) {
         const where = `${repair.id} after ${game.design}`;
         const isKept = !tryRepair(lab, game, repair).beaten.includes(repair.id);

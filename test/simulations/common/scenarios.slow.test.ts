@@ -99,7 +99,7 @@ describe.each(testedLabs)("the scenarios of $id:", (lab) => {
   const opening = openingScenario(lab);
   const prominent = lab.scenarios.filter((each) => each === opening || lab.featured?.includes(each.id));
   const others = lab.scenarios.filter((each) => !prominent.includes(each));
-  const sample = [...prominent, ...sampleOf(lab.id, 3, others, 0)];
+  const sample = [...prominent, ...sampleOf(lab.id, 3, others, 1)];
 
   it.each(lab.scenarios)("$id replays exactly with no rule changed", (scenario) => {
     expect(inexactReplays(asWritten(lab, scenario))).toEqual([]);
@@ -125,7 +125,9 @@ describe.each(testedLabs)("the scenarios of $id:", (lab) => {
   });
 
   it("are legible with faults, extreme settings and rules off", () => {
-    expect(sampleOf(lab.id, 2, variedCases(lab), lab.id.length).flatMap((each) => pictureDefects(each))).toEqual([]);
+    expect(sampleOf(lab.id, 2, variedCases(lab), lab.id.length + 1).flatMap((each) => pictureDefects(each))).toEqual(
+      [],
+    );
   });
 
   it("have a poster", () => {

@@ -81,6 +81,8 @@ async function* reading({ page, browser }: Setup): Stops {
   await page.keyboard.press("Enter");
   await pasteReply(reader, ANSWER);
   await reader.getByRole("link", { name: "They may split the votes" }).waitFor();
+  await page.mouse.move(560, 2);
+  await reader.getByRole("button", { name: "Undo" }).waitFor({ state: "hidden" });
   yield ["asking", page];
 }
 

@@ -77,6 +77,19 @@ export async function runIsolated(
 
 const textOfStream = (stream: Readable | null): Promise<string> | string => (stream ? text(stream) : "");
 
+class PrivateSourceError extends Error {
+  constructor(file: string) {
+    super(`${file} is tagged as private, so its simulation cannot be shown. Remove the tag first.`);
+  }
+}
+
+/** Rejects if a simulation's file, or one that it imports, is tagged as private. Other errors are left to its runs. */
+export async function refusePrivateSimulation(path: string): Promise<void> {
+  await compileFile(path, true).catch((error: unknown) => {
+    if (error instanceof PrivateSourceError) throw error;
+  });
+}
+
 /** Compiles a simulation to a script. The compiler is loaded lazily, because most commands do not need it. */
 async function compileFile(path: string, isForModel: boolean): Promise<Pick<UserFile, "code" | "isTrusted">> {
   const { compileSimulation } = await import("#simulator/lab-kit/compiler/compiling");
@@ -87,8 +100,7 @@ async function compileFile(path: string, isForModel: boolean): Promise<Pick<User
     while (!step.done) {
       refuseOutsideLink(folder, step.value);
       const source = tryReadText(join(folder, step.value));
-      if (isForModel && hasPrivateTag(source ?? ""))
-        throw new Error(`${step.value} is tagged as private, so its simulation cannot be shown. Remove the tag first.`);
+      if (isForModel && hasPrivateTag(source ?? "")) throw new PrivateSourceError(step.value);
       step = compilation.next(source);
     }
     const isShipped = resolve(folder) === resolve(__dirname, "../media/examples/simulations") && !step.value.isDraft;

@@ -342,6 +342,21 @@ it.each([
   expect(await ask("proofread_guide", { file: draft })).toMatch(/^0 problems/);
 });
 
+it.each([
+  ["a scene", "> [Everybody commits](lab:vote/all-agree)", true],
+  ["a broken link", "[Everybody commits](lab:vote/missing)", true],
+  ["nothing", "We vote.", false],
+])("the guide tools withhold a private simulation that is used by %s", async (name, text, isRefused) => {
+  const example = readFileSync(join(root, "media/examples/simulations/two-phase-commit.lab.ts"), "utf8");
+  write(`${name}/labs/vote.lab.ts`, `// #private\n${example}`);
+  const draft = write(
+    `${name}/sessions/mine/1-vote.md`,
+    `---\nid: vote\nnumber: 1\ntitle: Vote\nwhen: soon\nreadings: []\n---\n\n${text}\n`,
+  );
+  for (const tool of ["check_guide", "proofread_guide"])
+    expect((await ask(tool, { file: draft })).startsWith("Refused: vote.lab.ts is tagged as private")).toBe(isRefused);
+});
+
 it("refuses to proofread a guide that is wholly private, instead of passing it unread", async () => {
   const draft = write(
     "secret/sessions/mine/2-draft.md",

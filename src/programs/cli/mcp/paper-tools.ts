@@ -3,15 +3,15 @@ import { completable, type McpServer } from "@modelcontextprotocol/server";
 import * as z from "zod";
 import { summariseCheck } from "#reading/guide-check/check-guide";
 import type { SharedPaper } from "#programs/wire/shared-paper";
-import { checkGuideFile, formatProblem, readGuideFile, refusePrivateGuide, sharedCopyOf } from "../papers/guide-file";
+import { checkGuideFile, formatProblem, sharedCopyOf } from "../papers/guide-file";
 import { formatIdeas, reportIdeas } from "../papers/ideas";
 import { howToShare, type SharedPapers, sourceOf } from "../papers/shared-papers";
 import { guidePrompt } from "./guide-prompt";
 import { proofreadGuide } from "./proofread-guide";
+import { readPublicGuide } from "./public-guide";
 import { readPaper } from "./paper-text";
 import { remarksPrompt } from "./remarks-prompt";
 import type { SessionLibrary } from "./sessions";
-import { expandTilde } from "../wildcards";
 import { addTool } from "./run-tool";
 import { executesFile, readOnly, shortString } from "./tool-input";
 
@@ -127,8 +127,7 @@ async function listIdeas({ content, project }: SharedPaper): Promise<string> {
 }
 
 async function checkDraftedGuide(path: string, shared: SharedPapers): Promise<string> {
-  const guide = await readGuideFile(expandTilde(path));
-  refusePrivateGuide(guide);
+  const guide = await readPublicGuide(path);
   const { readings, fileName, drafted } = guide.session;
   const papers = new Map(
     readings.flatMap((reading) => {

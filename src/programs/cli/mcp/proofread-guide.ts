@@ -2,12 +2,12 @@
 import { errorMessage } from "#base/errors";
 import { formatCount } from "#base/text";
 import { UsageError } from "../arguments";
-import { byFileAndLine, formatProblem, readGuideFile, refusePrivateGuide } from "../papers/guide-file";
+import { byFileAndLine, formatProblem } from "../papers/guide-file";
 import { withDraftProblems } from "../proofs/drafted-labs";
 import { proofread } from "../proofs/proofread";
 import { rasterise } from "../proofs/rasterise";
 import { sheetsOf } from "../proofs/sheets";
-import { expandTilde } from "../wildcards";
+import { readPublicGuide } from "./public-guide";
 import { type ToolContext, toolTimeoutSeconds } from "./tool-context";
 
 interface Request {
@@ -31,8 +31,7 @@ async function drawSheets(sheets: readonly string[]) {
 }
 
 export async function proofreadGuide({ file, only, everyStep, sheet = 1 }: Request, context: ToolContext) {
-  const guide = await readGuideFile(expandTilde(file));
-  refusePrivateGuide(guide);
+  const guide = await readPublicGuide(file);
   const timeout = AbortSignal.timeout(toolTimeoutSeconds * 1000);
   const signal = AbortSignal.any([context.signal, timeout]);
   const onProgress = (): Promise<void> => context.reportProgress("Playing the guide");

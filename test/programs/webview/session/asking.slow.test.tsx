@@ -6,6 +6,7 @@ import { NoteService } from "#programs/webview/notes/note-service";
 import { visibleNotes } from "#programs/webview/notes/notes-state";
 import { Pane } from "#programs/webview/pane/pane";
 import { createStore } from "#programs/webview/platform/store";
+import { enableUserLabs } from "#programs/webview/player/code/lab-code";
 import { AnswerPane, type AnswerProps } from "#programs/webview/session/ask/answer-pane.tsx";
 import { PageConversations } from "#programs/webview/pages/session/page-conversations";
 import { passageOf } from "#programs/webview/session/ask/answer-source";
@@ -30,7 +31,7 @@ const noteOf = (fields: Partial<Note>): Note => ({
 });
 const answered = (question: string, text = "It expires."): string => withAnswer(question, { model: "Oracle", text });
 
-function openSession(notes: readonly Note[], verdict = {}) {
+function openSession(notes: readonly Note[], verdict = {}, paper?: unknown) {
   const copied: string[] = [];
   const clipboard = { writeText: async (text: string) => void copied.push(text) };
   const user = openUser("", { navigator: { platform: "Linux", clipboard } });
@@ -61,7 +62,7 @@ function openSession(notes: readonly Note[], verdict = {}) {
     notes: service,
     notesView: { positionOf: () => undefined },
     pane: sessionPane,
-    papers: { loads: createStore(papers, (state) => state), open: async () => ({}) },
+    papers: { loads: createStore(papers, (state) => state), open: async () => ({ paper }) },
     call: async () => ({ items: [], context: [] }),
     editor: async (name: string, params: never) => handlers[name]?.(params),
   };
@@ -123,6 +124,23 @@ test.each([
   await page.open(note, true, "one", title);
   await page.act(allow);
   expect(page.sent.map((request) => request.includes(title))).toEqual([isSent]);
+});
+
+test("the rules of a private simulation are neither on the menu nor among the offers", async () => {
+  enableUserLabs({ codeOf: async (lab) => ({ lab, version: 1, code: "", isPrivate: true }) });
+  const rules = ["zq-first", "zq-second"].map((lab) => ({
+    lab,
+    id: "wait",
+    title: "Zq waits",
+    statement: "Zq waits.",
+  }));
+  const state = { file: { kind: "missing" }, stated: { rules } };
+  const notes = { locationOf: () => undefined, hasCrop: () => false };
+  const note = noteOf({ citation: { reading: "island", page: "1", quotation: "a lease" } });
+  const page = openSession([note], {}, { state, store: createStore(state, () => state), notes });
+  await page.open(note);
+  await page.act(allow);
+  expect(page.sent).toEqual([expect.not.stringMatching(/zq/i)]);
 });
 
 test.each(["Why? %%Zq%%", withFollowUp(answered("Why?", "It expires. <!-- Zq -->"), "When?")])(

@@ -47,7 +47,7 @@ export class Simulator {
 
   async consult({ fence, offers: offersFor, casts: guideCasts }: Subject, direction: Direction): Promise<Consulted> {
     const run = fence === undefined ? undefined : readFence(fence)?.target;
-    const offers = await offersFor(run?.lab);
+    const offers = await this.withoutPrivate(await offersFor(run?.lab), ({ lab }) => lab);
     const castsOf = (lab: string): Casts => (lab === run?.lab ? (run.casts ?? {}) : guideCasts);
     const described = offers.find(({ isDescribed }) => isDescribed);
     const [description, onScreen] = await Promise.all([
@@ -82,6 +82,14 @@ export class Simulator {
     return { simulations, direction: withReport(direction, lab, text, fenced) };
   }
 
+  /** Omits the items that come from a private simulation, or from one whose source cannot be read. */
+  async withoutPrivate<Item>(items: readonly Item[], labOf: (item: Item) => string | undefined): Promise<Item[]> {
+    const labs = [...new Set(items.map(labOf))].filter((lab) => lab !== undefined);
+    const verdicts = await Promise.all(labs.map((lab) => this.isPrivate(lab).catch(() => true)));
+    const withheld = new Set<string | undefined>(labs.filter((_, at) => verdicts[at]));
+    return items.filter((item) => !withheld.has(labOf(item)));
+  }
+
   #cached(lab: string, request: DirectorRequest): Promise<DirectorResult> {
     const key = JSON.stringify([lab, request]);
     return getOrInsert(this.#results, key, () =>
@@ -96,9 +104,8 @@ export class Simulator {
     return this.#cached(lab, { kind: "describe", casts }).catch(ignoring("words can answer without a run"));
   }
 
-  /** A user's simulation may be marked as private. One whose source cannot be read is withheld too. */
+  /** The text that a user's simulation produces may be marked as private, even if its source has no tag. */
   async #describe(lab: string, casts: Casts): Promise<Description | undefined> {
-    if (await this.isPrivate(lab).catch(() => true)) return undefined;
     const result = await this.#rawDescription(lab, casts);
     return result && !hasPrivateMarks(result.text) ? { rules: result.rules ?? "", text: result.text } : undefined;
   }

@@ -213,8 +213,11 @@ export class Question implements Thread {
       { fence, offers: (lab) => source.simulations(question, lab), casts: castsFor(this.path, this.reading) },
       progress,
     );
+    const pictures = await this.#simulator.withoutPrivate(source.menu, (each) =>
+      each.kind === "rule" ? each.rule.lab : undefined,
+    );
     // A rule's picture would replace the run in question, which a script can continue without the rule.
-    const menu = source.menu.filter(
+    const menu = pictures.filter(
       ({ kind, description }) => !verdict?.ownRules?.includes(description) && (fence === undefined || kind !== "rule"),
     );
     const earlier = turns

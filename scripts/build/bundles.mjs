@@ -15,8 +15,9 @@ import {
   sharedWithTerminal,
 } from "./lazy.mjs";
 import { libraries, librariesPlugin, singleEditorImportPlugin, withoutFontMetricsPlugin } from "./libraries.mjs";
+import { mergeChunksPlugin } from "./merge-chunks.mjs";
+import { manifestPlugin, otherScriptsPlugin, sessionChunkFor, sessionScripts, toolScripts } from "./page-scripts.mjs";
 import { pageStylesOnlyPlugin, pdfLibrary, sharedPdfLibraryPlugin } from "./pdfjs.mjs";
-import { sessionPages, simulationTab } from "./session-pages.mjs";
 import { themesPlugin } from "./themes.mjs";
 
 const dev = process.argv.includes("--watch") || process.argv.includes("--dev");
@@ -102,83 +103,54 @@ const lazyEntry = (module) => ({
   supported: { "dynamic-import": false },
 });
 
+/** Returns the options for some of the pages' modules. `entryPoints` maps each file's name to its source. */
+const pageScripts = (entryPoints, { plugins = [], ...options } = {}) => ({
+  entryPoints,
+  outdir: "dist/webview",
+  chunkNames: "shared-[hash]",
+  ...page,
+  format: "esm",
+  plugins: [descriptionsPlugin, otherScriptsPlugin, sharedPdfLibraryPlugin, ...plugins],
+  ...options,
+});
+const tools = (...names) => Object.fromEntries(names.map((name) => [name, toolScripts[name]]));
+
+const pageStyles = (sheets, options) => ({
+  entryPoints: Object.fromEntries(sheets.map((path) => [basename(path, ".css"), `src/programs/webview/${path}`])),
+  outdir: "dist/webview",
+  ...withFonts,
+  ...options,
+});
+
 /** The pages that both the editor's panels and a published website load. */
 const pages = [
-  sessionPages,
-  {
-    entryPoints: {
-      drawings: "src/programs/webview/stage/drawings.ts",
-      "site-search": "src/programs/webview/site/search.ts",
-      "site-related": "src/programs/webview/site/related.ts",
-      "pdf-library": pdfLibrary,
-    },
-    outdir: "dist/webview",
-    ...page,
-    format: "esm",
-  },
-  // Loaded when the user first types a sentence to tokenise.
-  {
-    entryPoints: ["src/programs/webview/chart/tokenizer.ts"],
-    outfile: "dist/webview/tokenizer.js",
-    ...page,
-    format: "esm",
-    charset: "utf8",
-  },
+  pageScripts(sessionScripts, { splitting: true, plugins: [mergeChunksPlugin(sessionChunkFor), manifestPlugin] }),
+  pageScripts({
+    ...tools("drawings", "highlighter", "privacy-filter", "site-related"),
+    "site-search": "src/programs/webview/site/search.ts",
+    start: "src/programs/webview/pages/start/main.ts",
+  }),
+  pageScripts(tools("tokenizer"), { charset: "utf8" }),
+  pageScripts(tools("pdf-worker-source"), { plugins: [bundled] }),
+  { entryPoints: { "pdf-library": pdfLibrary }, outdir: "dist/webview", ...page, format: "esm" },
+  // These read a PDF without showing it. The terminal runs the second in Node.
+  pageScripts(
+    { ...tools("pdf-tools"), "pdf-thread": "src/programs/cli/papers/pdf-thread.ts" },
+    { splitting: true, chunkNames: "pdf-shared-[hash]", external: ["node:*"] },
+  ),
+  // An article shares pdf-lib with the first, and the renderers of Markdown and formulas with the last.
+  pageScripts(tools("annotated-pdf", "article", "site-notes"), {
+    splitting: true,
+    plugins: [withoutFontMetricsPlugin],
+  }),
   ...labBundles,
-  { entryPoints: ["src/programs/webview/pages/session/reader.css"], outfile: "dist/webview/reader.css", ...withFonts },
-  { entryPoints: ["src/programs/webview/pages/simulation/lab.css"], outfile: "dist/webview/lab.css", ...withFonts },
-  { entryPoints: ["src/programs/webview/session/ask/ask.css"], outfile: "dist/webview/ask.css" },
-  { entryPoints: ["src/programs/webview/session/ask/ask-tab.css"], outfile: "dist/webview/ask-tab.css" },
-  { entryPoints: ["src/programs/webview/site/site.css"], outfile: "dist/webview/site.css", plugins: [themesPlugin] },
-  // These read a PDF without showing it.
-  {
-    entryPoints: {
-      "pdf-tools": "src/programs/webview/pdf/pdf-tools.ts",
-      // The terminal runs this one in Node.
-      "pdf-thread": "src/programs/cli/papers/pdf-thread.ts",
-    },
-    external: ["node:*"],
-    outdir: "dist/webview",
-    chunkNames: "pdf-shared-[hash]",
-    splitting: true,
-    ...page,
-    format: "esm",
-    plugins: [descriptionsPlugin, sharedPdfLibraryPlugin],
-  },
-  // Imported on demand by the pages that open a PDF.
-  {
-    entryPoints: ["src/programs/webview/pdf/pdf-worker-source.ts"],
-    outdir: "dist/webview",
-    ...page,
-    format: "esm",
-    plugins: [bundled],
-  },
-  // Imported to export a PDF, to get an article and to draw a note on a website. The article shares pdf-lib with the
-  // first, and the renderers of Markdown and formulas with the last.
-  {
-    entryPoints: {
-      "annotated-pdf": "src/programs/webview/pdf/export/annotated-pdf.ts",
-      article: "src/programs/webview/article/article.ts",
-      "site-notes": "src/programs/webview/site/note-renderer.ts",
-    },
-    outdir: "dist/webview",
-    chunkNames: "shared-[hash]",
-    splitting: true,
-    ...page,
-    format: "esm",
-    plugins: [descriptionsPlugin, withoutFontMetricsPlugin],
-  },
-  // Loads the stage into "Start here" and a website's home page.
-  {
-    entryPoints: { start: "src/programs/webview/pages/start/main.ts" },
-    outdir: "dist/webview",
-    ...page,
-    format: "esm",
-  },
-  // Imported when a page first sends text out.
-  { entryPoints: ["src/programs/webview/platform/privacy-filter.ts"], outdir: "dist/webview", ...page, format: "esm" },
-  // Imported when a page first shows or typesets code.
-  { entryPoints: ["src/programs/webview/ui/code/highlighter.ts"], outdir: "dist/webview", ...page, format: "esm" },
+  pageStyles([
+    "pages/session/reader.css",
+    "pages/simulation/lab.css",
+    "session/ask/ask.css",
+    "session/ask/ask-tab.css",
+  ]),
+  pageStyles(["site/site.css"], { plugins: [themesPlugin] }),
   // We use none of the images in pdf.js's style sheet.
   {
     entryPoints: { paper: "src/programs/webview/session/paper/read-paper.css" },
@@ -245,40 +217,26 @@ export const product = [
     ...node,
   },
   { entryPoints: ["src/programs/host/node/network/guarded-fetch.ts"], outfile: "dist/guarded-fetch.js", ...node },
-  simulationTab,
   draftCheckBundle,
-  // The workbench relays each request slowly, so this copies the viewer instead of sharing the session's chunks.
-  {
-    entryPoints: ["src/programs/webview/pages/session/first-page.tsx"],
-    outdir: "dist/webview",
-    ...page,
-    format: "esm",
-    plugins: [sharedPdfLibraryPlugin],
-  },
-  { entryPoints: ["src/programs/webview/pages/history/main.tsx"], outfile: "dist/webview/history.js", ...page },
-  {
-    entryPoints: ["src/programs/webview/pages/planner/main.tsx"],
-    outfile: "dist/webview/planner.js",
-    ...page,
-    format: "esm",
-    external: ["stream"],
-  },
-  { entryPoints: ["src/programs/webview/pages/identify/main.ts"], outfile: "dist/webview/identify.js", ...page },
+  // Each of these is one file, and so one request. The first two copy code that the session's chunks have too.
+  pageScripts(
+    {
+      lab: sessionScripts["site-lab"],
+      "first-page": "src/programs/webview/pages/session/first-page.tsx",
+      history: "src/programs/webview/pages/history/main.tsx",
+      identify: "src/programs/webview/pages/identify/main.ts",
+      library: "src/programs/webview/pages/library/main.tsx",
+      planner: "src/programs/webview/pages/planner/main.tsx",
+      questions: "src/programs/webview/pages/questions/main.tsx",
+    },
+    { external: ["stream"] },
+  ),
+  pageStyles(["start", "history", "library", "planner", "questions"].map((name) => `pages/${name}/${name}.css`)),
+  pageStyles(
+    ["export", "picture", "brief"].map((name) => `pages/session/export/${name}.css`),
+    { loader: { ".woff2": "empty" } },
+  ),
   { entryPoints: ["src/programs/webview/ui/base.css"], outfile: "dist/webview/identify.css" },
-  {
-    entryPoints: ["src/programs/webview/pages/session/export/export.css"],
-    outfile: "dist/webview/export.css",
-    loader: { ".woff2": "empty" },
-  },
-  { entryPoints: ["src/programs/webview/pages/session/export/picture.css"], outfile: "dist/webview/picture.css" },
-  { entryPoints: ["src/programs/webview/pages/session/export/brief.css"], outfile: "dist/webview/brief.css" },
-  { entryPoints: ["src/programs/webview/pages/start/start.css"], outfile: "dist/webview/start.css", ...withFonts },
-  { entryPoints: ["src/programs/webview/pages/history/history.css"], outfile: "dist/webview/history.css" },
-  { entryPoints: ["src/programs/webview/pages/questions/main.tsx"], outfile: "dist/webview/questions.js", ...page },
-  { entryPoints: ["src/programs/webview/pages/questions/questions.css"], outfile: "dist/webview/questions.css" },
-  { entryPoints: ["src/programs/webview/pages/library/main.tsx"], outfile: "dist/webview/library.js", ...page },
-  { entryPoints: ["src/programs/webview/pages/library/library.css"], outfile: "dist/webview/library.css" },
-  { entryPoints: ["src/programs/webview/pages/planner/planner.css"], outfile: "dist/webview/planner.css" },
   ...terminal,
 ];
 

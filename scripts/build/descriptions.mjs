@@ -44,19 +44,13 @@ export const descriptionsBundle = {
   ],
 };
 
-/** Selects the imports that `resolveDescriptions` must see. */
-export const descriptionsFilter = /^#simulations\/(descriptions|index)$/;
-
-/** Returns the stored data for an import of the descriptions. Rejects an import that would bundle every simulation. */
-export function resolveDescriptions(specifier, importer) {
-  if (specifier === "#simulations/index")
-    throw new Error(`${importer} imports every simulation. Import its descriptions, or load one by its id.`);
-  return descriptionsFile;
-}
-
+/** Supplies the stored data for an import of the descriptions. Rejects an import that would bundle every simulation. */
 export const descriptionsPlugin = {
   name: "descriptions",
   setup({ onResolve }) {
-    onResolve({ filter: descriptionsFilter }, ({ path, importer }) => ({ path: resolveDescriptions(path, importer) }));
+    onResolve({ filter: /^#simulations\/descriptions$/ }, () => ({ path: descriptionsFile }));
+    onResolve({ filter: /^#simulations\/index$/ }, ({ importer }) => {
+      throw new Error(`${importer} imports every simulation. Import its descriptions, or load one by its id.`);
+    });
   },
 };

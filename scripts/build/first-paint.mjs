@@ -19,6 +19,7 @@ export async function writeFirstPaints({ hasPanels }) {
   };
   const { posters, covers, entryPosters, opening } = await importTypeScript("scripts/build/prerender.ts", {
     metafile: true,
+    splitting: true,
     plugins: [listInputs],
   });
   rmSync(folder, { recursive: true, force: true });

@@ -5,9 +5,9 @@ import { root } from "../project.mjs";
 
 const RULE = "=".repeat(80);
 
-/** Returns the folders of the packages that contributed code to a bundle, given its metafile. */
-export function bundledPackages({ outputs }) {
-  const folders = Object.values(outputs)
+/** Returns the folders of the packages that contributed code to these outputs of a metafile. */
+function bundledPackages(outputs) {
+  const folders = outputs
     .flatMap(({ inputs }) => Object.entries(inputs))
     .filter(([, { bytesInOutput }]) => bytesInOutput > 0)
     .flatMap(([path]) => /^.*node_modules\/(?:@[^/]+\/)?[^/]+/.exec(path)?.[0] ?? []);
@@ -32,12 +32,14 @@ function licenceText(folder) {
   return section;
 }
 
-export function writeNotices(packages) {
-  const sections = [...new Set(packages)].toSorted().map((path) => {
-    const folder = join(root, path);
-    const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
-    return `${RULE}\n${name} ${version} (${license})\n${RULE}\n\n${licenceText(folder)}\n`;
-  });
+export function writeNotices(outputs) {
+  const sections = bundledPackages(outputs)
+    .toSorted()
+    .map((path) => {
+      const folder = join(root, path);
+      const { name, version, license } = JSON.parse(readFileSync(join(folder, "package.json"), "utf8"));
+      return `${RULE}\n${name} ${version} (${license})\n${RULE}\n\n${licenceText(folder)}\n`;
+    });
   const fonts = `${RULE}\nNoto Sans, subsets (OFL-1.1)\n${RULE}\n\n${readFileSync(join(root, "media/fonts/OFL.txt"), "utf8")}`;
   const introduction = "IDSRG Reader includes the following packages. NOTICE credits the data that it includes.\n";
   writeFileSync(join(root, "dist/ThirdPartyNotices.txt"), [introduction, ...sections, fonts].join("\n"));

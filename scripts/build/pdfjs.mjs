@@ -6,12 +6,10 @@ import { parse } from "postcss";
 export const pdfLibrary = "pdfjs-dist/legacy/build/pdf.mjs";
 
 /** The viewer, the other pages and the terminal load pdf.js from one file, instead of bundling a copy each. */
-export const sharedPdfLibrary = { filter: /\/build\/pdf\.mjs$/, path: "./pdf-library.js" };
-
 export const sharedPdfLibraryPlugin = {
   name: "shared pdf.js",
   setup({ onResolve }) {
-    onResolve({ filter: sharedPdfLibrary.filter }, () => ({ path: sharedPdfLibrary.path, external: true }));
+    onResolve({ filter: /\/build\/pdf\.mjs$/ }, () => ({ path: "./pdf-library.js", external: true }));
   },
 };
 

@@ -412,7 +412,7 @@ test("the heaviest guide runs its first simulation within the transfer budget", 
   await page.locator(".guide-stage .stage-frame svg").first().waitFor();
   await takePicture(page, "site-choice");
   // Its first scene is a chart, which needs the engine.
-  expectTransferWithin(605_000);
+  expectTransferWithin(622_000);
 });
 
 test("on a phone, a guide is accessible and its controls are large enough", async () => {

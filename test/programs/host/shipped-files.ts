@@ -1,7 +1,8 @@
 // Helpers for tests that inspect dist/. They fail, rather than skip, if the project has not been built.
 import { existsSync, readdirSync, readFileSync } from "node:fs";
-import { basename, join } from "node:path";
+import { basename, join, posix } from "node:path";
 import { gzipSync } from "node:zlib";
+import type { Metafile } from "esbuild";
 
 const script: string = "../../../scripts/build/lazy.mjs";
 const { lazyModules, lazyInNode } = await import(script);
@@ -15,13 +16,22 @@ export function gzippedSize(name: string): number {
   return gzipSync(readFileSync(path)).length;
 }
 
-/** Returns a page's script and the shared modules that it imports statically, directly or indirectly. */
-export function withImports(script: string): readonly string[] {
-  const imports =
-    readFileSync(join(projectRoot, script), "utf8").match(
-      /(?<=(?:from|import)"\.\/)(?:(?:pdf-)?shared-\w+|pdf-library)\.js(?=")/g,
-    ) ?? [];
-  return [...new Set([script, ...imports.flatMap((name) => withImports(`dist/webview/${name}`))])];
+/** Returns what esbuild reported about each file of the last build, by its path. */
+export function builtFiles(): Metafile["outputs"] {
+  const steps: Record<string, { files?: object }> = JSON.parse(
+    readFileSync(join(projectRoot, "out/build.json"), "utf8"),
+  );
+  return Object.assign({}, ...Object.values(steps).map(({ files }) => files));
+}
+
+/** Returns pages' scripts and the modules that they import statically, directly or indirectly. */
+export function withImports(...scripts: readonly string[]): readonly string[] {
+  const built = builtFiles();
+  const files = new Set(scripts);
+  for (const file of files)
+    for (const { path, kind, external } of built[file]?.imports ?? [])
+      if (kind === "import-statement") files.add(external ? posix.join(file, "..", path) : path);
+  return [...files];
 }
 
 /** Returns the bundles of the host's lazily imported modules, such as "dist/finding.js", their loader and libraries. */

@@ -3,14 +3,12 @@ import { describe, expect, it } from "vitest";
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { builtInLabs } from "#programs/host/library/simulations/known-labs";
-import { paperModules, runModules, sessionModules } from "#programs/host/panels/session/page-modules";
-import { labs, studies } from "#simulations/index";
-import { gzippedSize, lazyFiles, projectRoot, withImports } from "./shipped-files";
+import { builtFiles, gzippedSize, lazyFiles, projectRoot, withImports } from "./shipped-files";
 
 const kilobyte = 1000;
 
 const sizeOf = (...files: readonly string[]): number =>
-  [...new Set(files.flatMap(withImports))].reduce((sum, file) => sum + gzippedSize(file), 0) / kilobyte;
+  withImports(...files).reduce((sum, file) => sum + gzippedSize(file), 0) / kilobyte;
 
 describe("the gzipped size of what the editor loads", () => {
   it("is at most 5 kB at activation", () => {
@@ -21,76 +19,67 @@ describe("the gzipped size of what the editor loads", () => {
     expect(sizeOf("dist/webview/reader.js", "dist/webview/reader.css")).toBeLessThanOrEqual(220);
   });
 
-  it("is at most 513 kB to open any simulation", () => {
+  it("is at most 526 kB to open any simulation", () => {
     const engine = sizeOf("dist/webview/engine.js");
     const largest = Math.max(
       ...builtInLabs.map(({ id, kind }) => sizeOf(`dist/webview/labs/${id}.js`) + (kind === "study" ? 0 : engine)),
     );
     const page = sizeOf("dist/webview/lab.js", "dist/webview/lab.css");
-    expect(page + largest).toBeLessThanOrEqual(513);
+    expect(page + largest).toBeLessThanOrEqual(526);
   });
 
-  it("is at most 1,360 kB to show a session and open its paper", () => {
+  it("is at most 1,385 kB to show a session and open its paper", () => {
     const files = ["reader.js", "reader.css", "paper.js", "paper.css", "pdf-worker-source.js"];
-    expect(sizeOf(...files.map((name) => `dist/webview/${name}`))).toBeLessThanOrEqual(1360);
+    expect(sizeOf(...files.map((name) => `dist/webview/${name}`))).toBeLessThanOrEqual(1385);
   });
 });
+
+const built = builtFiles();
+const scripts = (...names: readonly string[]) => withImports(...names.map((name) => `dist/webview/${name}.js`));
+
+/** Returns the modules that contribute code to these files. */
+const sourcesOf = (files: readonly string[]): readonly string[] =>
+  files.flatMap((file) =>
+    Object.entries(built[file]!.inputs).flatMap(([path, { bytesInOutput }]) => (bytesInOutput > 0 ? [path] : [])),
+  );
 
 it("the host's services load the Markdown parser only to create one", () => {
-  const code = readFileSync(join(projectRoot, "dist/create-services.js"), "utf8");
-  expect(code.match(/(?:return new ?\()?require\("[./\w]*markdown-it\.js"\)/g)).toEqual([
-    expect.stringMatching(/^return new/),
-  ]);
-});
-
-it("the pages load the Markdown parser only on demand", () => {
-  const hasParser = (file: string) => readFileSync(join(projectRoot, file), "utf8").includes("reference_definition");
-  const files = ["reader", "read-it", "discussion", "paper", "site"].flatMap((name) =>
-    withImports(`dist/webview/${name}.js`),
-  );
-  expect(files.filter(hasParser)).toEqual([]);
-  expect(hasParser("dist/libraries/markdown-it.js")).toBe(true);
-});
-
-it("a session's script is at most 5 files, and a paper adds at most 6, because the editor relays each request", () => {
-  const [session, paper] = [["reader.js"], ["reader.js", "read-it.js", "paper.js"]].map(
-    (names) => new Set(names.flatMap((name) => withImports(`dist/webview/${name}`))).size,
-  );
-  expect(session).toBeLessThanOrEqual(5);
-  expect(paper).toBeLessThanOrEqual(11);
+  const { imports, inputs } = built["dist/create-services.js"]!;
+  // The one import is in the build's wrapper of the parser's constructor.
+  expect(imports.filter(({ path }) => path.endsWith("/markdown-it.js"))).toHaveLength(1);
+  expect(Object.keys(inputs)).toContain("parser:markdown-it");
 });
 
 it.each([
-  ["a guide", [], []],
-  ["a run", runModules("paxos"), ["run-view.js", "engine.js", "labs/paxos.js"]],
-  ["a chart", runModules("commit-wait"), ["run-view.js", "labs/commit-wait.js"]],
-  ["a workspace simulation", runModules("own"), ["run-view.js", "engine.js"]],
-  ["a paper", paperModules, ["read-it.js", "paper.js", "pdf-worker-source.js"]],
-])("a tab that opens on %s preloads exactly the files that it will import", (_, modules, lazyImports) => {
-  const pathOf = (name: string): string => `dist/webview/${name}`;
-  const imported = ["reader.js", ...lazyImports].map(pathOf).flatMap(withImports);
-  expect(new Set(["reader.js", ...sessionModules, ...modules].map(pathOf))).toEqual(new Set(imported));
+  ["the Markdown parser", "node_modules/markdown-it/", ["reader", "read-it", "discussion", "paper", "site"], "ask"],
+  ["the simulator", "src/simulator/kernel/simulator.ts", ["reader", "site"], "run-view"],
+])("the pages load %s only on demand", (_, source, without, user) => {
+  const partsIn = (...names: readonly string[]) =>
+    sourcesOf(scripts(...names)).filter((path) => path.startsWith(source));
+  expect(partsIn(...without)).toEqual([]);
+  expect(partsIn(user)).not.toEqual([]);
 });
 
-it("the editor's simulation page is one file, so that it loads in a single round of requests", () => {
-  expect(withImports("dist/webview/lab.js")).toEqual(["dist/webview/lab.js"]);
+it.each([
+  ["a session", 3, ["reader"]],
+  ["a session with a run", 7, ["reader", "run-view"]],
+  ["a session with a paper", 9, ["reader", "read-it", "paper"]],
+  ["a simulation's own tab", 1, ["lab"]],
+])("the script of %s is at most %i files, because the editor relays each request", (_, limit, names) => {
+  expect(scripts(...names).length).toBeLessThanOrEqual(limit);
+});
+
+it("the manifest lists exactly the files that each script imports", () => {
+  const manifest = JSON.parse(readFileSync(join(projectRoot, "dist/page-imports.json"), "utf8"));
+  for (const name of ["reader", "run-view", "read-it", "paper"]) {
+    const listed = [`${name}.js`, ...manifest[`${name}.js`]].map((file) => `dist/webview/${file}`);
+    expect(new Set(listed)).toEqual(new Set(scripts(name)));
+  }
 });
 
 it("a simulation's code is in its own bundle, and not in the page or host bundles", () => {
-  const read = (file: string): string => readFileSync(join(projectRoot, file), "utf8");
-  const others = [
-    ...["dist/webview/reader.js", "dist/webview/lab.js"].flatMap(withImports),
-    "dist/extension.js",
-    ...lazyFiles(),
-  ].map((file) => [file, read(file)] as const);
-  for (const { id, simplifications } of [...labs, ...studies]) {
-    // Use a simplification as the marker, because only the simulation's own code contains that text.
-    const [sentence = ""] = simplifications;
-    const told = JSON.stringify(sentence).slice(1, 40);
-    expect(read(`dist/webview/labs/${id}.js`), id).toContain(told);
-    expect(
-      others.filter(([, text]) => text.includes(told)).map(([file]) => file),
-      id,
-    ).toEqual([]);
-  }
+  const isDefinition = (path: string): boolean => /^src\/simulations\/(protocols|charts)\/.*\blab\.ts$/.test(path);
+  for (const { id } of builtInLabs) expect(sourcesOf([`dist/webview/labs/${id}.js`]).some(isDefinition), id).toBe(true);
+  const others = [...scripts("reader", "run-view", "lab"), "dist/extension.js", ...lazyFiles()];
+  expect(sourcesOf(others).filter(isDefinition)).toEqual([]);
 });

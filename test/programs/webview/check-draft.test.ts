@@ -8,7 +8,7 @@ const { worker, stop, compileDraft } = vi.hoisted(() => ({
   compileDraft: vi.fn<() => Promise<object>>(),
 }));
 vi.mock("#programs/webview/platform/start-worker", () => ({ startWorker: () => ({ worker, stop }) }));
-vi.mock("#programs/webview/platform/import-with-retry", () => ({ importWithRetry: async () => ({ default: "" }) }));
+vi.mock("#programs/webview/platform/import-with-retry", () => ({ importBundle: async () => ({ default: "" }) }));
 vi.mock("#programs/webview/player/code/lab-code", () => ({ compileDraft }));
 
 beforeEach(() => {

@@ -1,7 +1,7 @@
 // Chooses the mutants for `npm run mutation`, and counts its verdicts. Paths start at the project's root.
 import { createHash } from "node:crypto";
 import { readdirSync, readFileSync } from "node:fs";
-import { parseAst } from "rolldown/parseAst";
+import { parseAst } from "vitest/node";
 
 const AREAS = {
   notes: /^src\/programs\/host\/notes\//,

@@ -2,7 +2,7 @@
 import * as vscode from "vscode";
 import { UserLabs } from "./simulations/user-labs";
 import { PanelHistory } from "../platform/panel-history";
-import { PanelResources } from "../platform/panel-resources";
+import { PanelResources, readPageImports } from "../platform/panel-resources";
 import { StandalonePapers } from "./papers/standalone-papers";
 import { SessionLibrary } from "./library";
 import { withMigratedUris } from "#programs/migrations/session-uris";
@@ -49,6 +49,7 @@ export async function createCoreServices(context: vscode.ExtensionContext): Prom
   const { extensionUri } = context;
   const log = vscode.window.createOutputChannel("IDSRG Reader", { log: true });
   traceIgnoredFailures((line) => log.debug(line));
+  const pageImports = readPageImports(extensionUri);
   const noteFolders = new NoteFolders(context.globalStorageUri, context.globalState);
   const userLabs = new UserLabs(context.globalState, () =>
     [...noteFolders.homes, context.globalStorageUri].map((root) => vscode.Uri.joinPath(root, "commentaries")),
@@ -141,7 +142,7 @@ export async function createCoreServices(context: vscode.ExtensionContext): Prom
     progressStore: person,
     progress,
     paperProgress,
-    resources: new PanelResources(extensionUri, log),
+    resources: new PanelResources(extensionUri, log, await pageImports),
     panelHistory: new PanelHistory<vscode.WebviewPanel>(),
     serializers: new Map(),
     linkBase: `${vscode.env.uriScheme}://${context.extension.id}`,

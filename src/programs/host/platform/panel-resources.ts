@@ -21,19 +21,31 @@ interface PanelPage {
   readonly script: PageScript["runs"] | "none";
   /** The script, if it is not the app's own. */
   readonly entry?: "first-page";
-  /** The modules and style sheets that the script will need. */
+  /** The scripts and style sheets that the page will load. The chunks that they import are preloaded too. */
   readonly preloads?: readonly string[];
   /** See `WebviewDocument`. */
   readonly hasCommandLinks?: boolean;
 }
 
+/** The files that each script imports statically, directly or not, as the build recorded them. */
+type PageImports = Readonly<Record<string, readonly string[]>>;
+
+export const readPageImports = (extensionUri: vscode.Uri): Promise<PageImports> =>
+  readText(vscode.Uri.joinPath(extensionUri, "dist/page-imports.json")).then(
+    (text) => JSON.parse(text) as PageImports,
+    ignoring("the pages load without preloads", {}),
+  );
+
 export class PanelResources {
   readonly #root: vscode.Uri;
+  readonly #imports: PageImports;
 
   constructor(
     readonly extensionUri: vscode.Uri,
     readonly log: Pick<vscode.LogOutputChannel, "warn">,
+    imports: PageImports,
   ) {
+    this.#imports = imports;
     this.#root = vscode.Uri.joinPath(extensionUri, "dist", "webview");
   }
 
@@ -68,13 +80,19 @@ export class PanelResources {
 
   document(webview: vscode.Webview, app: App, page: PanelPage): string {
     const file = (name: string): string => webview.asWebviewUri(vscode.Uri.joinPath(this.#root, name)).toString();
-    const preloads = (type: string): string[] => (page.preloads ?? []).filter((name) => name.endsWith(type)).map(file);
+    const script = `${page.entry ?? app}.js`;
+    // A browser discovers a module's imports only once it has that module, and the editor relays each request slowly.
+    const needed = new Set(
+      [script, ...(page.preloads ?? [])].flatMap((name) => [name, ...(this.#imports[name] ?? [])]),
+    );
+    needed.delete(script);
+    const preloads = (type: string): string[] => [...needed].filter((name) => name.endsWith(type)).map(file);
     return renderWebviewDocument({
       title: page.title,
       source: webview.cspSource,
       nonce: randomId(32),
       styles: [file(`${app}.css`), ...preloads(".css")],
-      ...(page.script === "none" ? {} : { script: { href: file(`${page.entry ?? app}.js`), runs: page.script } }),
+      ...(page.script === "none" ? {} : { script: { href: file(script), runs: page.script } }),
       modules: preloads(".js"),
       page: page.html,
       opening: page.opening,

@@ -10,7 +10,7 @@ import type * as Tokenizer from "./tokenizer";
 let tokenizer: Promise<typeof Tokenizer> | undefined;
 
 function loadTokenizer(): Promise<typeof Tokenizer> {
-  tokenizer ??= importWithRetry<typeof Tokenizer>("tokenizer.js");
+  tokenizer ??= importWithRetry(() => import("./tokenizer"));
   // After a failure, retry on the next keystroke.
   tokenizer.catch(() => {
     tokenizer = undefined;

@@ -6,4 +6,4 @@ let loaded: typeof Players | undefined;
 
 /** Rejects with a user-facing message. Printing does not wait for a task, so a loaded bundle is not imported again. */
 export const loadPlayers = async (): Promise<typeof Players> =>
-  (loaded ??= await importWithRetry<typeof Players>("players.js"));
+  (loaded ??= await importWithRetry(() => import("./players")));

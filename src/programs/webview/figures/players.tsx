@@ -1,5 +1,7 @@
 // A separate bundle, loaded when a simulation is first previewed or drawn in the page.
 import { type JSX, render } from "preact";
+import { describeLab } from "#simulations/describe-lab";
+import type { Study } from "#simulator/lab-kit/charts/study";
 import type { Lab } from "#simulator/lab-kit/lab";
 import { PhraseView } from "#simulator/views/phrase-view.tsx";
 import { StaticDiagram } from "#simulator/views/diagram/shapes-view.tsx";
@@ -11,6 +13,24 @@ import { recordingOf } from "../player/state/player-state";
 import { stillAt } from "../player/story/keyframe-at";
 
 export { ExportedFigure, StaticFigureView } from "./figure-parts";
+
+/** Renders the names of `target` for a hover card. */
+export function renderLabCaption(container: Element, lab: Lab | Study, target: LabTarget): void {
+  const description = describeLab(lab);
+  const scenario = description.scenarios.find(({ id }) => id === target.scenario);
+  const moment = scenario?.moments.find(({ id }) => id === target.moment);
+  const [title = "", ...context] = [moment?.title, scenario?.title, description.title].filter(
+    (name) => name !== undefined,
+  );
+  render(
+    <>
+      <p class="card-title">{title}</p>
+      <p class="facts">{context.flatMap((name) => [<span key={name}>{name}</span>, " "])}</p>
+      {description.kind === "study" && scenario && <p>{scenario.watch}</p>}
+    </>,
+    container,
+  );
+}
 
 /** Renders a hover card preview of what the simulation panel would first show for `target`. */
 export function renderLabPreview(container: Element, lab: Lab, target: LabTarget): void {

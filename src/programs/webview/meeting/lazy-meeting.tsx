@@ -8,7 +8,7 @@ import { useLoaded } from "../ui/use-loaded";
 import type { MeetingActions, ScreenProps } from "./meeting-model";
 import type * as View from "./meeting-view";
 
-export const loadMeeting = (): Promise<typeof View> => importWithRetry<typeof View>("meeting.js");
+export const loadMeeting = (): Promise<typeof View> => importWithRetry(() => import("./meeting-view"));
 
 export function LazyMeeting(
   props: Omit<ScreenProps, "actions"> & { readonly actions: MeetingActions },

@@ -1,7 +1,7 @@
 // Typesets a note's formulas while it is being written. The typesetter loads with the first formula.
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { useLoaded } from "../ui/use-loaded";
+import { useImport } from "../ui/use-loaded";
 import { formulasIn } from "./typed-markdown";
 
 export function FormulaPreview({ text }: { readonly text: string }): JSX.Element | null {
@@ -20,7 +20,7 @@ export function FormulaPreview({ text }: { readonly text: string }): JSX.Element
 }
 
 function Formula({ tex }: { readonly tex: string }): JSX.Element {
-  const { value: typesetter, error } = useLoaded(() => import("#reading/markdown/formula"));
+  const { value: typesetter, error } = useImport(() => import("#reading/markdown/formula"));
   const formula = useMemo(() => typesetter?.renderFormula(tex, true), [typesetter, tex]);
   if (formula?.kind !== "formula") return <small>{formula?.message ?? error}</small>;
   return <div dangerouslySetInnerHTML={{ __html: formula.html }} />;

@@ -8,6 +8,6 @@ export const loadPaperStyles = (): Promise<unknown> => loadStyles("paper.css");
 
 /** Rejects with a message for the user. */
 export async function loadViewer(): Promise<typeof Viewer> {
-  const [viewer] = await Promise.all([importWithRetry<typeof Viewer>("paper.js"), loadPaperStyles()]);
+  const [viewer] = await Promise.all([importWithRetry(() => import("./paper-controller")), loadPaperStyles()]);
   return viewer;
 }

@@ -4,7 +4,7 @@ import { isSummary } from "#reading/model/note";
 import { canonicalFloatName } from "#reading/papers/reference";
 import type { PaperDescription, PaperMention } from "#programs/wire/paper";
 import type { LabTarget } from "#programs/wire/run";
-import { loadPrivacyFilter } from "../platform/load-privacy-filter";
+import { importWithRetry } from "../platform/import-with-retry";
 import { announce, announceFailure } from "../ui/status";
 import { exportPdf } from "./export/export-pdf";
 import type { PaperFind } from "./paper-find";
@@ -123,7 +123,7 @@ async function download(paper: Omit<OpenPaper, "actions">, acceptsPage: boolean)
 async function saveAnnotatedCopy({ state: { content, embedded, user }, notes, host }: PaperParts): Promise<void> {
   if (!content) return;
   announce("Preparing the PDF…");
-  const { selectNotes } = await loadPrivacyFilter();
+  const { selectNotes } = await importWithRetry(() => import("../platform/privacy-filter"));
   const summaries = notes.service.state.notes.filter(isSummary);
   const { notes: shared, detail } = selectNotes([...summaries, ...notes.notEmbedded(embedded)]).paper;
   const bytes = await exportPdf(content.pdf, content.passages, await notes.locate(shared), user);

@@ -2,7 +2,6 @@
 import { importWithRetry } from "../platform/import-with-retry";
 import { type RunningWorker, startWorker } from "../platform/start-worker";
 import { ignoring } from "#programs/wire/failures";
-import type * as WorkerSource from "./pdf-worker-source";
 
 interface PdfWorker extends RunningWorker {
   /** Rejects with a message for the user if the worker fails, for which pdf.js would wait for ever. */
@@ -14,7 +13,7 @@ const failed = (): Error => new Error("The PDF viewer could not be started. Clos
 let spare: Promise<PdfWorker> | undefined;
 
 async function start(): Promise<PdfWorker> {
-  const { source } = await importWithRetry<typeof WorkerSource>("pdf-worker-source.js");
+  const { source } = await importWithRetry(() => import("./pdf-worker-source"));
   let fail: (error: Error) => void;
   const failure = new Promise<never>((_, reject) => (fail = reject));
   failure.catch(ignoring("nobody may be waiting yet"));

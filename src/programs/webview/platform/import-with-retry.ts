@@ -1,16 +1,26 @@
-// Lazily imports a module from the folder of the page's script. The content security policy allows this: an import
-// inherits the importing script's nonce, and has the same origin as the page's other files.
+// Loads code on demand. The content security policy allows this: an import inherits the importing script's nonce, and
+// has the same origin as the page's other files.
+import { errorMessage } from "#base/errors";
 
-/** Imports `file`, a path relative to the page's scripts. Retries once, then rejects with a user-facing message. */
-export async function importWithRetry<M>(file: string): Promise<M> {
-  const url = `./${file}`;
+/** Chromium remembers a failed import, so a retry needs a different URL. Its error names the one that it resolved. */
+const chromiumFailure = /^Failed to fetch dynamically imported module: (.+)/;
+
+/** Runs an `import()`. Retries once, then rejects with a user-facing message. */
+export async function importWithRetry<M>(load: () => Promise<M>): Promise<M> {
   try {
-    return (await import(url)) as M;
-  } catch {
-    // Retry with a different URL, because browsers may cache a failed import.
-    const retryUrl = `${url}?again=${Math.round(performance.now())}`;
-    return await (import(retryUrl) as Promise<M>).catch(() => {
+    return await load();
+  } catch (error) {
+    const url = chromiumFailure.exec(errorMessage(error))?.[1];
+    const retry = url === undefined ? load() : (import(`${url}?again=${Math.round(performance.now())}`) as Promise<M>);
+    return await retry.catch(() => {
       throw new Error("This page could not be loaded completely. Close and reopen it.");
     });
   }
+}
+
+/** Imports a file that is not a module of the source, such as a simulation's bundle, by its path from the scripts. */
+export function importBundle<M>(file: string): Promise<M> {
+  // The bundler would read a template inside `import()` as a pattern of source files.
+  const url = `./${file}`;
+  return importWithRetry(() => import(url) as Promise<M>);
 }

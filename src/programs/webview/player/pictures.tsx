@@ -3,7 +3,7 @@ import type { ComponentChildren, JSX } from "preact";
 import type { RunIndex } from "#simulator/views/run-index";
 import type { SelectionTarget } from "#simulator/views/selection";
 import { Alert } from "../ui/alert";
-import { useLoaded } from "../ui/use-loaded";
+import { useImport } from "../ui/use-loaded";
 import { comparedRunOf } from "./compare/comparing";
 import type { VisibleRange } from "./space-time-window";
 import { showsDiagram, toolIn } from "./state/player-state";
@@ -19,12 +19,12 @@ export interface ViewProps extends ToolProps {
 
 type Inspectors = Awaited<ReturnType<typeof importInspectors>>;
 
-const importInspectors = () => import("./lazy-inspectors");
+const importInspectors = () => import("./inspectors");
 let loadedInspectors: Inspectors | undefined;
 
 /** Renders at once if any player has loaded the inspectors before. */
 function WithInspectors({ children }: { readonly children: (views: Inspectors) => JSX.Element }): JSX.Element {
-  const { value, error } = useLoaded(importInspectors);
+  const { value, error } = useImport(importInspectors);
   loadedInspectors ??= value;
   return loadedInspectors ? children(loadedInspectors) : <Alert kind="banner" text={error} />;
 }

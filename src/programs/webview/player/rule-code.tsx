@@ -4,8 +4,8 @@ import { useContext, useState } from "preact/hooks";
 import type { CodeLine, ProtocolRule } from "#simulator/lab-kit/lab";
 import { Button } from "../ui/button";
 import { ColouredCode } from "../ui/code/coloured-code";
-import { type Highlighter, loadHighlighter } from "../ui/code/load-highlighter";
-import { useLoaded } from "../ui/use-loaded";
+import type * as Highlighter from "../ui/code/highlighter";
+import { useImport } from "../ui/use-loaded";
 
 /** Opens an editable copy of the simulation at a rule. Only the editor's simulation page provides it. */
 export const OpenSource = createContext<((rule: string) => void) | undefined>(undefined);
@@ -15,7 +15,7 @@ type Extent = "excerpt" | "functions" | "algorithm";
 export function RuleCode({ rule: { id, source } }: { readonly rule: ProtocolRule }): JSX.Element | null {
   const openSource = useContext(OpenSource);
   const [extent, setExtent] = useState<Extent>("excerpt");
-  const { value: highlighter } = useLoaded(loadHighlighter);
+  const { value: highlighter } = useImport(() => import("../ui/code/highlighter"));
   if (!source) return null;
   const { excerpt, functions, wholeAlgorithm } = source;
   const fragments = { excerpt: [excerpt], functions, algorithm: [wholeAlgorithm ?? excerpt] }[extent];
@@ -53,7 +53,7 @@ export function RuleCode({ rule: { id, source } }: { readonly rule: ProtocolRule
 
 interface LineProps {
   readonly line: CodeLine;
-  readonly highlighter: Highlighter | undefined;
+  readonly highlighter: typeof Highlighter | undefined;
 }
 
 function Line({ line: { text, marks = [] }, highlighter }: LineProps): JSX.Element {

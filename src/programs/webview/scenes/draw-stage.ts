@@ -14,7 +14,8 @@ import type { Question } from "./questions";
 let loaded: typeof Stage | undefined;
 
 /** Rejects with a user-facing message. Printing does not wait for a task, so a loaded bundle is not imported again. */
-const loadStage = async (): Promise<typeof Stage> => (loaded ??= await importWithRetry<typeof Stage>("stage.js"));
+const loadStage = async (): Promise<typeof Stage> =>
+  (loaded ??= await importWithRetry(() => import("../stage/stage-view")));
 
 /** The size of a scene in print and in exports. */
 const stillSize = { width: 640, height: 440 };

@@ -17,11 +17,10 @@ import { countOwnNotes } from "#reading/path/answer-notes";
 import { castsFor } from "#reading/model/scene";
 import { useStore } from "../platform/store";
 import { Alert } from "../ui/alert";
-import { loadReadIt, loadDiscussion } from "./load-steps";
 import { partOf, summariseParts } from "#reading/path/parts";
 import { type Forward, loadingForward, nextPartLabel, PartButtons, PathBar } from "#programs/prerendered/path-bar.tsx";
 import { type StepProps, useForward } from "./step-props";
-import { useLoaded } from "../ui/use-loaded";
+import { useImport } from "../ui/use-loaded";
 import { RecallOffer } from "./recall/recall-offer";
 import { useWorkLog } from "./use-work-log";
 
@@ -144,7 +143,7 @@ function Step({ step, path: whole, ...rest }: StepProps<OpenStep>): JSX.Element 
 }
 
 function ReadIt(props: StepProps<ReadStep>): JSX.Element | null {
-  const { value: loaded, error } = useLoaded(loadReadIt);
+  const { value: loaded, error } = useImport(() => import("./paper/read-it"));
   const reading = props.path.readings.find(({ id }) => id === props.step.reading);
   if (error !== undefined) return <Alert kind="banner" text={error} />;
   return loaded && reading ? (
@@ -155,7 +154,7 @@ function ReadIt(props: StepProps<ReadStep>): JSX.Element | null {
 }
 
 function DiscussionOrNotes({ step, ...props }: StepProps<Exclude<OpenStep, ReadStep>>): JSX.Element | null {
-  const { value: loaded, error } = useLoaded(loadDiscussion);
+  const { value: loaded, error } = useImport(() => import("./later-screens"));
   if (error !== undefined) return <Alert kind="banner" text={error} />;
   if (!loaded) return <LoadingStep {...props} step={step} />;
   return step.part === "ready" ? (

@@ -15,7 +15,6 @@ import { storedValue } from "../platform/stored";
 import { announce, announceFailure } from "../ui/status";
 import { downloadFile, openPaper } from "./browser";
 import { paperCopies } from "./paper-copies";
-import type * as Related from "./related";
 import { titleIdOf } from "#reading/path/progress-scope";
 import { noRemarks } from "#reading/remarks/remark";
 import { pathCoreContract } from "#programs/wire/path";
@@ -58,7 +57,7 @@ export function paperHandlers(data: SessionData, call: CallPage): PaperHandlers 
   const background = async () => backgroundSchema.parse(await (await fetchFromSite(data.root + backgroundPath)).json());
   const loadRelated = async () => {
     const [{ relatedOnSite }, corpus, ideas] = await Promise.all([
-      importWithRetry<typeof Related>("site-related.js"),
+      importWithRetry(() => import("./related")),
       fetchFromSite(data.root + searchCorpusPath).then((response) => response.json() as Promise<SearchCorpus>),
       background(),
     ]);

@@ -1,7 +1,7 @@
 // The browser's stand-ins for what the editor does on a page's behalf.
 import type { UserLabCode } from "#programs/wire/user-lab-code";
 import { htmlElement } from "../platform/html-element";
-import { importWithRetry } from "../platform/import-with-retry";
+import { importBundle } from "../platform/import-with-retry";
 import { announce } from "../ui/status";
 
 export function openInNewTab(url: string): void {
@@ -37,5 +37,5 @@ export async function copyToClipboard(text: string): Promise<void> {
 export async function loadUserCode(modules: Readonly<Record<string, string>>, lab: string): Promise<UserLabCode> {
   const path = Object.hasOwn(modules, lab) ? modules[lab] : undefined;
   if (path === undefined) throw new Error(`The simulation “${lab}” is not on this site.`);
-  return (await importWithRetry<{ readonly default: UserLabCode }>(path)).default;
+  return (await importBundle<{ readonly default: UserLabCode }>(path)).default;
 }

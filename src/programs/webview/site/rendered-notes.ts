@@ -7,7 +7,7 @@ import { importWithRetry } from "../platform/import-with-retry";
 import type * as Renderer from "./note-renderer";
 
 /** Rejects with a user-facing message. */
-export const loadNoteRenderer = (): Promise<typeof Renderer> => importWithRetry<typeof Renderer>("site-notes.js");
+export const loadNoteRenderer = (): Promise<typeof Renderer> => importWithRetry(() => import("./note-renderer"));
 
 /** Returns a function that renders a note if it can. `onLoad` is called once it can. */
 export function noteRendering(paper: string | undefined, onLoad: () => void): (note: Note) => Note {

@@ -16,7 +16,7 @@ import {
   sessionPath,
   withAnchor,
 } from "#programs/wire/site-links";
-import { loadPrivacyFilter } from "../platform/load-privacy-filter";
+import { importWithRetry } from "../platform/import-with-retry";
 import { announce, announceFailure } from "../ui/status";
 import { defaultPageSettings } from "#programs/wire/settings";
 import { setTextSize } from "../ui/text-size";
@@ -116,7 +116,8 @@ export function startSessionHost(data: SessionData): void {
     copyLink: ({ anchor }) => copyToClipboard(withAnchor(pageUrl.href, anchor)),
     // A site lacks the style sheet that an exported picture needs.
     exportNotebook: async (notebook) => {
-      const shown = (await loadPrivacyFilter()).publicNotebook({ ...notebook, svg: undefined });
+      const { publicNotebook } = await importWithRetry(() => import("../platform/privacy-filter"));
+      const shown = publicNotebook({ ...notebook, svg: undefined });
       const { notebookAsHtml, browserNoteRenderer } = await loadNoteRenderer();
       const options = { css: "", linkBase: `${pageUrl.href}#`, renderNote: browserNoteRenderer(undefined) };
       announce(downloadFile(`${data.id} (brief).html`, notebookAsHtml(shown, options)));
@@ -246,7 +247,7 @@ function offerExport(data: SessionData, notes: BrowserNotes): void {
       );
     };
     const choose = async (): Promise<void> => {
-      const { allPublished, selectNotes } = await loadPrivacyFilter();
+      const { allPublished, selectNotes } = await importWithRetry(() => import("../platform/privacy-filter"));
       const { paper, private: all } = selectNotes(notes.all(), allPublished);
       download(paper, JSON.stringify(all.notes) === JSON.stringify(paper.notes) ? undefined : all);
     };

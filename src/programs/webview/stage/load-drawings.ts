@@ -6,7 +6,7 @@ let loaded: typeof Drawings | undefined;
 
 /** Rejects with a user-facing message. */
 export const loadDrawings = async (): Promise<typeof Drawings> =>
-  (loaded ??= await importWithRetry<typeof Drawings>("drawings.js"));
+  (loaded ??= await importWithRetry(() => import("./drawings")));
 
 /** Lets a scene appear without an empty frame, once the drawings have been loaded. */
 export const loadedDrawings = (): typeof Drawings | undefined => loaded;

@@ -1,6 +1,7 @@
 // Loads something that a component needs before it can render.
 import { useEffect, useState } from "preact/hooks";
 import { errorMessage } from "#base/errors";
+import { importWithRetry } from "../platform/import-with-retry";
 
 interface Loaded<T> {
   readonly value?: T;
@@ -21,3 +22,6 @@ export function useLoaded<T>(load: () => Promise<T>, key = ""): Loaded<T> {
   }, [key]);
   return loaded?.key === key ? loaded.result : {};
 }
+
+/** Loads a module, given its `import()`. */
+export const useImport = <M>(load: () => Promise<M>): Loaded<M> => useLoaded(() => importWithRetry(load));

@@ -6,7 +6,7 @@ import { directorInWorker } from "#programs/webview/session/ask/director-in-work
 const worker = Object.assign(new EventTarget(), { postMessage: vi.fn() });
 const stop = vi.fn();
 vi.mock("#programs/webview/platform/start-worker", () => ({ startWorker: () => ({ worker, stop }) }));
-vi.mock("#programs/webview/platform/import-with-retry", () => ({ importWithRetry: async () => ({}) }));
+vi.mock("#programs/webview/platform/import-with-retry", () => ({ importBundle: async () => ({}) }));
 
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());

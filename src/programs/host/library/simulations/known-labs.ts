@@ -46,3 +46,9 @@ export function indexLabs(userLabs: readonly LabDescription[]): LabIndex {
 
 /** The index of a workspace that has no simulations of its own. */
 export const knownLabs: LabIndex = indexLabs([]);
+
+/** Returns the files with a simulation's code. A workspace simulation's own code comes from the host instead. */
+export function labScripts(id: string): readonly string[] {
+  const lab = builtInLabs.find((each) => each.id === id);
+  return [...(lab?.kind === "study" ? [] : ["engine.js"]), ...(lab ? [`labs/${id}.js`] : [])];
+}

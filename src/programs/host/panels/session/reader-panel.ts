@@ -46,7 +46,10 @@ import { uniqueBy } from "#base/maps";
 import { executeCommand } from "../../platform/commands";
 import { isText } from "#reading/model/reading-kind";
 import { placeAfterMove } from "../../library/reading-state";
-import { paperModules, pdfModules, runModules, sessionModules } from "./page-modules";
+import { labScripts } from "../../library/simulations/known-labs";
+
+/** Enough to draw a PDF's pages. */
+const pdfFiles = ["pdf-worker-source.js", "pdf-library.js", "paper.css"];
 
 /** How long to wait for a page to become ready. */
 const readyTimeoutMs = 20_000;
@@ -320,9 +323,9 @@ export class ReaderPanel {
       text: pageDraftsKey(this.#entry),
       script: isOpen ? "first" : script,
       opening: opening && { id: opening.id, hasRun: run !== undefined },
-      preloads: [...sessionModules, ...(run ? runModules(run.lab) : [])],
-      ...(this.#shownReading !== undefined && { preloads: [...sessionModules, ...paperModules, "paper.css"] }),
-      ...(drawsPdfFirst && { entry: "first-page", preloads: [...pdfModules, "paper.css"] }),
+      preloads: run ? ["run-view.js", ...labScripts(run.lab)] : [],
+      ...(this.#shownReading !== undefined && { preloads: [...pdfFiles, "paper.js", "read-it.js"] }),
+      ...(drawsPdfFirst && { entry: "first-page", preloads: pdfFiles }),
     });
     return { kind: "page", drawsPdfFirst, progress, html, isStale: false };
   }

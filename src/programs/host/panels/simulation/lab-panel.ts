@@ -7,6 +7,7 @@ import { languageModelContract, languageModelPageContract } from "#programs/wire
 import type { UserLabCode } from "#programs/wire/user-lab-code";
 import type { RpcResult } from "#programs/wire/rpc";
 import { type LabTarget, namesOnlyLab } from "#programs/wire/run";
+import { labScripts } from "../../library/simulations/known-labs";
 import { untrustedWorkspaceMessage } from "../../library/simulations/user-labs";
 import { PageConnection } from "../../platform/page-connection";
 import { type PanelResources, readPrerendered } from "../../platform/panel-resources";
@@ -108,7 +109,7 @@ export class LabPanel {
   /** Reloads the page, which restores its saved state and then requests its target. */
   reload(firstPaint?: string): void {
     const { webview } = this.panel;
-    const { id, kind, title } = this.lab;
+    const { id, title } = this.lab;
     this.#link.disconnect();
     if (this.#userLabs.awaitsTrust(id))
       return showMessageInPanel(this.panel, this.#resources, {
@@ -117,14 +118,12 @@ export class LabPanel {
         command: { name: "workbench.trust.manage", title: vscode.l10n.t("Manage Workspace Trust") },
       });
     webview.options = this.#resources.options();
-    const engine = kind === "study" ? [] : ["engine.js"];
-    const preloads = isWorkspaceLab(this.lab) ? engine : [...engine, `labs/${id}.js`];
     webview.html = this.#resources.document(webview, "lab", {
       title,
       html: "",
       firstPaint,
       script: firstPaint ? "after paint" : "first",
-      preloads,
+      preloads: labScripts(id),
     });
   }
 

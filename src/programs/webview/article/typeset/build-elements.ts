@@ -2,7 +2,7 @@
 // tables beside them, and pictures are shown from their bytes.
 import { type Article, type ArticleElement, type ArticleNode, type ArticleSet, mathTags } from "#programs/wire/article";
 import { htmlElement } from "../../platform/html-element";
-import type { Highlighter } from "../../ui/code/load-highlighter";
+import type * as Highlighter from "../../ui/code/highlighter";
 import { listingCode, listingLines } from "./listing-lines";
 import { linePadding } from "./styles";
 
@@ -26,7 +26,7 @@ const mathNames = new Set<string>(mathTags);
 export function buildElements(
   set: ArticleSet,
   images: ReadonlyMap<string, HTMLImageElement>,
-  highlighter: Highlighter | undefined,
+  highlighter: typeof Highlighter | undefined,
 ): ArticleElements {
   const main = htmlElement("main");
   const links = new Map<Element, string>();
@@ -52,7 +52,11 @@ export function buildElements(
       if (node.tag === "pre" && highlighter) buildListing(node, element, highlighter);
       else for (const child of node.children) build(child, element, level);
     };
-    const buildListing = (node: ArticleElement, element: Element, { languageOf, codeTokens }: Highlighter): void => {
+    const buildListing = (
+      node: ArticleElement,
+      element: Element,
+      { languageOf, codeTokens }: typeof Highlighter,
+    ): void => {
       const code = listingCode(node);
       const language = languageOf(code, node.language);
       languages.set(element, language);

@@ -4,7 +4,7 @@ import { articlePage } from "#reading/papers/article-page";
 import { originalKey } from "#reading/articles/marks";
 import type { ArticleNode, ArticleSet } from "#programs/wire/article";
 import { htmlElement } from "../../platform/html-element";
-import { loadHighlighter } from "../../ui/code/load-highlighter";
+import { importWithRetry } from "../../platform/import-with-retry";
 import { type ArticleElements, buildElements } from "./build-elements";
 import { ColourGlyphs } from "./colour-glyphs";
 import { PdfFonts } from "./fonts";
@@ -19,7 +19,10 @@ import { writePage } from "./write-page";
 const sliceMs = 200;
 
 export async function typesetArticles(set: ArticleSet): Promise<Uint8Array> {
-  const [images, highlighter] = await Promise.all([loadImages(set), hasListing(set) ? loadHighlighter() : undefined]);
+  const [images, highlighter] = await Promise.all([
+    loadImages(set),
+    hasListing(set) ? importWithRetry(() => import("../../ui/code/highlighter")) : undefined,
+  ]);
   const elements = buildElements(set, images, highlighter);
   const holder = htmlElement("div", { inert: true });
   Object.assign(holder.style, {

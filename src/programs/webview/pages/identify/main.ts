@@ -3,9 +3,9 @@ import { identifyHostContract, identifyPageContract } from "#programs/wire/ident
 import { connectToHost, type HostConnection } from "../../platform/connection";
 import { importWithRetry } from "../../platform/import-with-retry";
 import type * as PdfTools from "../../pdf/pdf-tools";
-import { articleHandlers } from "../../article/load-article";
+import { articleHandlers } from "../../article/article-handlers";
 
-const loadTools = (): Promise<typeof PdfTools> => importWithRetry("pdf-tools.js");
+const loadTools = (): Promise<typeof PdfTools> => importWithRetry(() => import("../../pdf/pdf-tools"));
 const connection: HostConnection<typeof identifyHostContract> = connectToHost(
   identifyPageContract,
   {

@@ -81,5 +81,11 @@ function frameAround(pages: HTMLElement, page: number): HTMLElement {
 announceFailure(
   draw()
     .catch(() => closing.abort())
-    .then(() => Promise.all(["reader.js", "read-it.js", "paper.js"].map(importWithRetry))),
+    .then(() =>
+      Promise.all([
+        importWithRetry(() => import("./main")),
+        importWithRetry(() => import("../../session/paper/read-it")),
+        importWithRetry(() => import("../../pdf/paper-controller")),
+      ]),
+    ),
 );

@@ -35,7 +35,7 @@ import { SessionPage } from "./session-page";
 import type { UserLabEvent } from "./run-view";
 import { shownReading } from "./screens";
 import { hasShownPdf, initialState, update } from "./state";
-import { articleHandlers } from "../../article/load-article";
+import { articleHandlers } from "../../article/article-handlers";
 
 const page = pageElement();
 const withShortcutSelection = trackShortcutSelection();

@@ -3,7 +3,6 @@ import { errorMessage } from "#base/errors";
 import { getOrInsert } from "#base/maps";
 import { ignoring } from "#programs/wire/failures";
 import type { PaperIdentityMessage, PaperPages } from "#programs/wire/paper-file";
-import { loadReadIt } from "../../session/load-steps";
 import type { OpenPapers, PaperLoad } from "../../session/step-props";
 import { loadViewer } from "../../pdf/load-viewer";
 import type { PaperController } from "../../pdf/paper-controller";
@@ -29,7 +28,7 @@ export interface SessionPapers extends OpenPapers {
   readonly identify: (bytes: Uint8Array) => Promise<PaperIdentityMessage>;
 }
 
-const loadTools = (): Promise<typeof PdfTools> => importWithRetry("pdf-tools.js");
+const loadTools = (): Promise<typeof PdfTools> => importWithRetry(() => import("../../pdf/pdf-tools"));
 
 /** The longest time to wait for the paper's screen before taking over the first page. */
 const takeOverDelayMaxMs = 1000;
@@ -45,7 +44,9 @@ export function createPapers(store: Store<State, PageEvent>, host: Omit<PaperHos
   // A tab that is known to open on a paper need not wait for the host. The paper's screen reports any failure.
   if (document.querySelector('link[href$="/paper.js"]')) {
     prestartPdfWorker();
-    Promise.all([loadReadIt(), loadViewer()]).catch(ignoring("it is reported when the paper is shown"));
+    Promise.all([importWithRetry(() => import("../../session/paper/read-it")), loadViewer()]).catch(
+      ignoring("it is reported when the paper is shown"),
+    );
   }
   const requests = new Map<string, Promise<PaperLoad>>();
   const loads = createStore<ReadonlyMap<string, PaperLoad>, readonly [string, PaperLoad]>(

@@ -19,11 +19,10 @@ import type { Actions } from "./actions";
 import { type Screen, shownReading } from "./screens";
 import { hadPlace, type State } from "./state";
 import type * as ReadIt from "../../session/paper/read-it";
-import type * as Ask from "../../session/ask/lazy-ask";
+import type * as Ask from "../../session/ask/ask";
 import { loadAsk } from "../../session/ask/load-ask";
-import { loadReadIt } from "../../session/load-steps";
 import { Alert } from "../../ui/alert";
-import { useLoaded } from "../../ui/use-loaded";
+import { useImport, useLoaded } from "../../ui/use-loaded";
 import { focusText } from "./focus-text";
 import { useSharedQuestions } from "./use-shared-questions";
 
@@ -134,7 +133,7 @@ export function SessionPage({ store, actions, host, endExcursion }: PageProps): 
 }
 
 function FurtherReading(props: Parameters<typeof ReadIt.FurtherReading>[0]): JSX.Element | null {
-  const { value: loaded, error } = useLoaded(loadReadIt);
+  const { value: loaded, error } = useImport(() => import("../../session/paper/read-it"));
   if (error !== undefined) return <Alert kind="banner" text={error} />;
   return loaded ? <loaded.FurtherReading {...props} /> : null;
 }

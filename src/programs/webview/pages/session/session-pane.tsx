@@ -47,7 +47,7 @@ export function SessionPane({ store, actions, userLabEvents }: Props): JSX.Eleme
   );
 }
 
-export const loadRunView = (): Promise<typeof RunBundle> => importWithRetry("run-view.js");
+export const loadRunView = (): Promise<typeof RunBundle> => importWithRetry(() => import("./run-view"));
 
 function LazyRun(props: RunBundle.RunProps): JSX.Element | null {
   const { value: loaded, error } = useLoaded(loadRunView);

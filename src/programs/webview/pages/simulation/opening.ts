@@ -4,15 +4,19 @@ import type { Lab } from "#simulator/lab-kit/lab";
 import { scenarioIds } from "#simulations/descriptions";
 import type { LabTarget, SavedLab } from "#programs/wire/run";
 import { fromSavedStudy } from "../../chart/study-state";
-import { loadLabWithCast } from "../../player/code/lab-code";
+import { guideLab } from "../../player/code/cast-lab";
+import { loadLab } from "../../player/code/lab-code";
 import { openTarget } from "../../player/state/opening";
 import type { PlayerState } from "../../player/state/player-state";
 import { fromSavedLab } from "../../player/state/saved-state";
 import type { SimulationScreen } from "./state";
 
 export async function screenAt(target: LabTarget): Promise<SimulationScreen> {
-  const lab = await loadLabWithCast(target.lab, target.casts);
-  return lab.kind === "study" ? { kind: "chart", lab, target } : { kind: "player", lab, target };
+  const lab = await loadLab(target.lab);
+  if (lab.kind === "study") return { kind: "chart", lab, target };
+  // A user's simulation gets no cast, because each new version would drop it again.
+  const casts = Object.hasOwn(scenarioIds, target.lab) ? target.casts : undefined;
+  return { kind: "player", lab: casts ? guideLab(lab, casts) : lab, target };
 }
 
 export async function restoredScreen(saved: SavedLab): Promise<SimulationScreen> {

@@ -1,7 +1,7 @@
 // Brings the picture of "Start here", or of a website's home page, to life. The stage is loaded after the first paint.
 import { importWithRetry } from "../../platform/import-with-retry";
-import type * as Stage from "../../stage/stage-view";
 
 const stage = document.querySelector<HTMLElement>(".opening-stage");
 // If the stage fails to load, the still stays, and the page's links work as before.
-if (stage) importWithRetry<typeof Stage>("stage.js").then(({ playOpening }) => playOpening(stage), console.warn);
+if (stage)
+  importWithRetry(() => import("../../stage/stage-view")).then(({ playOpening }) => playOpening(stage), console.warn);

@@ -4,8 +4,6 @@ import type { PassageFinder } from "#reading/papers/passages";
 import type { Public } from "#reading/publishing/privacy";
 import type { LocatedNote } from "../../notes/note-location";
 import { importWithRetry } from "../../platform/import-with-retry";
-import { loadPrivacyFilter } from "../../platform/load-privacy-filter";
-import type * as Writer from "./annotated-pdf";
 import { notesToAnnotations } from "./annotations";
 import { anonymousAuthor } from "./note-records";
 
@@ -17,8 +15,8 @@ export async function exportPdf(
   user: string,
 ): Promise<Uint8Array> {
   const [{ annotatedPdf }, { toPlainText }, original] = await Promise.all([
-    importWithRetry<typeof Writer>("annotated-pdf.js"),
-    loadPrivacyFilter(),
+    importWithRetry(() => import("./annotated-pdf")),
+    importWithRetry(() => import("../../platform/privacy-filter")),
     pdf.getData(),
   ]);
   // Character positions within a piece are estimated with a serif font, as they are in the viewer's text layer.

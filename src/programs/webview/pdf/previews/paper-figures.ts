@@ -46,7 +46,7 @@ export class PaperFigures {
     if (file && version !== this.#open?.version) {
       this.#open?.closing.abort();
       const closing = new AbortController();
-      const draw = importWithRetry<typeof PdfTools>("pdf-tools.js").then(({ createFigureRenderer }) =>
+      const draw = importWithRetry(() => import("../pdf-tools")).then(({ createFigureRenderer }) =>
         createFigureRenderer(file.bytes, { closed: closing.signal, call: this.#call }),
       );
       this.#open = { version, draw, closing };

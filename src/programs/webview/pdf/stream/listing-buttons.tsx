@@ -7,9 +7,8 @@ import { crampedListings, type Listing } from "#reading/articles/listings";
 import type { PassageFinder } from "#reading/papers/passages";
 import { Button } from "../../ui/button";
 import { ColouredCode } from "../../ui/code/coloured-code";
-import { loadHighlighter } from "../../ui/code/load-highlighter";
 import { copyText } from "../../ui/status";
-import { useLoaded } from "../../ui/use-loaded";
+import { useImport } from "../../ui/use-loaded";
 import type { PageMap } from "../page-map";
 import { EnlargeButton } from "./enlarge-buttons";
 
@@ -49,7 +48,7 @@ export function ListingButtons({ passages, map, currentPage }: Props): JSX.Eleme
 
 function WholeListing({ passages, listing }: Pick<Props, "passages"> & { readonly listing: Listing }): JSX.Element {
   const code = useMemo(() => textWithListings(passages, listing.span) ?? "", [passages, listing]);
-  const { value: highlighter } = useLoaded(loadHighlighter);
+  const { value: highlighter } = useImport(() => import("../../ui/code/highlighter"));
   const text = useRef<HTMLPreElement>(null);
   // The popover is shown only after this has been rendered.
   useEffect(() => text.current?.focus({ preventScroll: true }), []);

@@ -7,9 +7,7 @@ import type { Study } from "#simulator/lab-kit/charts/study";
 import { withParts } from "#simulator/lab-kit/charts/study-parts";
 import { ignoring } from "#programs/wire/failures";
 import type { UserLabCode } from "#programs/wire/user-lab-code";
-import type { Casts } from "#reading/model/scene";
-import { importWithRetry } from "../../platform/import-with-retry";
-import { guideLab } from "./cast-lab";
+import { importBundle } from "../../platform/import-with-retry";
 import type * as EngineModule from "./lab-worker";
 import { type CompiledDraft, type UserLabPort, runUserCode, workerScript } from "./user-code";
 import { toTrialProblem } from "./trial-problem";
@@ -70,7 +68,7 @@ const isWorkspaceLab = (id: string): boolean => userLabPort !== undefined && !is
  */
 export async function loadNewVersion(code: UserLabCode): Promise<UserLab> {
   if (!userLabPort) throw new Error(`Simulation “${code.lab}” not found.`);
-  const file = await importWithRetry<EngineFile>("engine.js");
+  const file = await importBundle<EngineFile>("engine.js");
   const { timeLimitedLab, likelyOriginal, asCopyOf } = await engineFrom(file);
   const own = await runUserCode(code, { text: String(file.default), timeLimitedLab }, userLabPort);
   const originalId = likelyOriginal(own, scenarioIds);
@@ -143,7 +141,7 @@ function engineFrom(file: EngineFile): Promise<Engine> {
 
 /** Loads the function that the simulation's worker runs, for use in the page itself. */
 export async function loadWorkHandler(id: string): Promise<WorkHandler<never, unknown, unknown>> {
-  const { workHandlerFor } = await engineFrom(await importWithRetry<EngineFile>("engine.js"));
+  const { workHandlerFor } = await engineFrom(await importBundle<EngineFile>("engine.js"));
   return workHandlerFor(await loadLab(id));
 }
 
@@ -154,7 +152,7 @@ export async function loadWorkHandler(id: string): Promise<WorkHandler<never, un
 export async function loadWorkerSource(id: string, serve?: string): Promise<string> {
   const code = userLabCode.get(id);
   if (code) {
-    const { default: shared } = await importWithRetry<EngineFile>("engine.js");
+    const { default: shared } = await importBundle<EngineFile>("engine.js");
     return workerScript(code, String(shared), "serveUserLab", serve);
   }
   if (studyIds.includes(id)) {
@@ -165,16 +163,10 @@ export async function loadWorkerSource(id: string, serve?: string): Promise<stri
   return `const engine = (${shared.default})(); ${serve ?? "engine.serveLab"}(engine.runBundle(${lab.default}));`;
 }
 
-const studyFile = (id: string): Promise<StudyFile> => importWithRetry(`labs/${id}.js`);
+const studyFile = (id: string): Promise<StudyFile> => importBundle(`labs/${id}.js`);
 
 async function protocolFiles(id: string): Promise<readonly [EngineFile, LabFile]> {
   // Only known ids may become part of a URL.
   if (!isShipped(id)) throw new Error(`Simulation “${id}” not found.`);
-  return await Promise.all([importWithRetry<EngineFile>("engine.js"), importWithRetry<LabFile>(`labs/${id}.js`)]);
-}
-
-/** Loads a simulation for the simulator. A user's gets no cast, because each new version would drop it again. */
-export async function loadLabWithCast(id: string, casts: Casts | undefined): Promise<Lab | Study> {
-  const lab = await loadLab(id);
-  return casts && lab.kind !== "study" && Object.hasOwn(scenarioIds, id) ? guideLab(lab, casts) : lab;
+  return await Promise.all([importBundle<EngineFile>("engine.js"), importBundle<LabFile>(`labs/${id}.js`)]);
 }

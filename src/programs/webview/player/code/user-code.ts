@@ -3,7 +3,7 @@ import type { CompiledScript } from "#simulator/lab-kit/public/kit";
 import { compiledScriptName } from "#simulator/lab-kit/source-error";
 import type { UserLab } from "#simulator/lab-kit/user-lab";
 import type { UserLabCode } from "#programs/wire/user-lab-code";
-import { importWithRetry } from "../../platform/import-with-retry";
+import { importBundle } from "../../platform/import-with-retry";
 import { startWorker } from "../../platform/start-worker";
 import { toTrialProblem, type TrialProblem } from "./trial-problem";
 import type { TrialMessage } from "./trial-worker";
@@ -36,7 +36,7 @@ interface SandboxFile {
  */
 const patienceFor = ({ isTrusted }: UserLabCode): number => (isTrusted ? 3000 : 20_000);
 
-const sandboxFile = (): Promise<SandboxFile> => importWithRetry("sandbox.js");
+const sandboxFile = (): Promise<SandboxFile> => importBundle("sandbox.js");
 
 /**
  * Returns the source of a worker that calls `entry(id, script)`. `entry` is an export of `bundle`, which is the text of

@@ -5,7 +5,7 @@ import {
   type DraftedLabReport,
   unrunnable,
 } from "#reading/model/drafted-lab-report";
-import { importWithRetry } from "../../platform/import-with-retry";
+import { importBundle } from "../../platform/import-with-retry";
 import { startWorker } from "../../platform/start-worker";
 import { compileDraft } from "../../player/code/lab-code";
 import { describeProblem, workerScript } from "../../player/code/user-code";
@@ -29,7 +29,7 @@ export async function checkDraftedLab(
   const compiled = await compileDraft(lab, source);
   signal.throwIfAborted();
   if ("problem" in compiled) return unrunnable(`The simulation does not compile: ${describeProblem(compiled.problem)}`);
-  const { default: bundle } = await importWithRetry<{ readonly default: () => unknown }>("draft-check.js");
+  const { default: bundle } = await importBundle<{ readonly default: () => unknown }>("draft-check.js");
   const script = await workerScript(compiled.code, String(bundle), "serveDraftCheck");
   signal.throwIfAborted();
   let cleanUp = (): void => undefined;

@@ -1,5 +1,5 @@
 // Hands each request for the simulator to a new worker, and ends the worker if it falls silent.
-import { importWithRetry } from "../../platform/import-with-retry";
+import { importBundle } from "../../platform/import-with-retry";
 import { startWorker } from "../../platform/start-worker";
 import type * as LabCode from "../../player/code/lab-code";
 import type { Director } from "./consult-simulator";
@@ -17,7 +17,7 @@ export const directorInWorker =
   ({ loadLab, loadWorkerSource }: Omit<LabLoader, "isPrivateLab">): Director =>
   async (lab, request) => {
     const [bundle, { kind }] = await Promise.all([
-      importWithRetry<{ readonly default: () => unknown }>("director.js"),
+      importBundle<{ readonly default: () => unknown }>("director.js"),
       loadLab(lab),
     ]);
     if (kind === "study") throw new Error("A chart has no runs.");

@@ -1,8 +1,8 @@
 // Lazily imports the bundle that makes requests to a language model.
 import { importWithRetry } from "../../platform/import-with-retry";
 import { loadStyles } from "../../platform/load-styles";
-import type * as Ask from "./lazy-ask";
+import type * as Ask from "./ask";
 
 /** Rejects with a user-facing message. */
 export const loadAsk = (): Promise<typeof Ask> =>
-  Promise.all([importWithRetry<typeof Ask>("ask.js"), loadStyles("ask.css")]).then(([ask]) => ask);
+  Promise.all([importWithRetry(() => import("./ask")), loadStyles("ask.css")]).then(([ask]) => ask);

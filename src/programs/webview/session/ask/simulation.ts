@@ -12,7 +12,6 @@ import { Conversation } from "./conversation";
 import type { SimulationStatus, SimulationWork } from "./conversations";
 import { drawCrops } from "./crops";
 import { type PaperTaskProps, loadTaskPaper } from "./task-paper";
-import type * as Drafting from "./prepare-simulation";
 
 interface Options {
   readonly route?: Route;
@@ -34,7 +33,7 @@ export function writeSimulation(props: PaperTaskProps, { route = "usual", passag
   ): Promise<Prepared<SimulationProgress, SimulationChange>> => {
     paper = await loadTaskPaper(props);
     if (!paper) return { kind: "private" };
-    const { prepareSimulation, checkDraftedLab } = await importWithRetry<typeof Drafting>("drafting.js");
+    const { prepareSimulation, checkDraftedLab } = await importWithRetry(() => import("./prepare-simulation"));
     const reports = paper.remarks.flatMap(({ remark }) => remark.simulation ?? []);
     const simulated = uniqueBy(reports, ({ lab }) => lab).map(({ summary }) => lineOfText(summary));
     return prepareSimulation({ ...paper, passage, simulated }, progress, (job) => {

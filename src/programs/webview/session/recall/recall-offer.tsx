@@ -8,8 +8,8 @@ import { type Recall, wasOffered, withOfferMade } from "#reading/path/recall";
 import { Button } from "../../ui/button";
 import { announceFailure } from "../../ui/status";
 import { useLoaded } from "../../ui/use-loaded";
-import type * as Discussion from "../lazy-discussion";
-import { loadDiscussion } from "../load-steps";
+import type * as Discussion from "../later-screens";
+import { importWithRetry } from "../../platform/import-with-retry";
 import { focusForward, type StepProps } from "../step-props";
 
 interface Props extends Pick<StepProps<never>, "progress" | "update" | "host"> {
@@ -43,7 +43,8 @@ export function RecallOffer({ progress, update, host, isInGuide }: Props): JSX.E
   };
   if (taken && isInGuide) return <taken.bundle.RecallDialog recall={taken.recall} host={host} onClose={finish} />;
   if (!recall) return null;
-  const take = (): void => announceFailure(loadDiscussion().then((bundle) => setTaken({ recall, bundle })));
+  const take = (): void =>
+    announceFailure(importWithRetry(() => import("../later-screens")).then((bundle) => setTaken({ recall, bundle })));
   const isOne = recall.questions.length === 1;
   return (
     <aside class="recall-offer" aria-label="Before you begin">

@@ -1,10 +1,10 @@
 // Code in the theme's colours. It is plain until the highlighter has loaded, and stays so if that fails.
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import type { Highlighter } from "./load-highlighter";
+import type * as Highlighter from "./highlighter";
 
 interface Props {
-  readonly highlighter: Highlighter | undefined;
+  readonly highlighter: typeof Highlighter | undefined;
   readonly code: string;
   /** Guessed if it is unknown. */
   readonly language: string | undefined;

@@ -4,7 +4,7 @@ import type { RpcHandlers } from "#programs/wire/rpc";
 import { importWithRetry } from "../platform/import-with-retry";
 import type * as Tools from "./article";
 
-const loadTools = (): Promise<typeof Tools> => importWithRetry("article.js");
+const loadTools = (): Promise<typeof Tools> => importWithRetry(() => import("./article"));
 
 export const articleHandlers: RpcHandlers<typeof articlePageContract> = {
   findArticle: async (page) => (await loadTools()).findArticle(page),

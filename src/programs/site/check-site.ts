@@ -56,7 +56,7 @@ export interface CheckedSite {
 
 /** Rejects with a `DoubtError` for the seasons' own text or, if that is clear, for whatever comes with it. */
 export async function checkSite(sources: Sources, request: CheckRequest): Promise<CheckedSite> {
-  const { audience, ideas } = sources;
+  const { audience } = sources;
   const { out, installation, isCancelled } = request;
   if (audience === "internal") await refuseIfDeployed(out);
   const now = Date.now();
@@ -64,12 +64,13 @@ export async function checkSite(sources: Sources, request: CheckRequest): Promis
   const folders = [...redacted.seasons, ...redacted.guides];
   stopAt(folders.flatMap(({ doubts }) => doubts));
 
+  const { shipped, ideas } = await sources.readLibrary();
   const trials = { runner: installation, runsOwnCode: request.runsSimulations, isCancelled };
   const own = await publishUserLabs(sources.userLabs, folders, trials);
   const labs = [...own.labs, ...shippedLabs];
   const registry = createLabRegistry(labs);
   const papers = { cleanPdf: pdfCleaner(installation), closed: redacted.closed };
-  const builtIn = [...redacted.seasons.filter(sources.isShipped), ...sources.library].map(({ season }) => season);
+  const builtIn = [...redacted.seasons.filter(sources.isShipped), ...shipped].map(({ season }) => season);
   const guides = await Promise.all(redacted.guides.map((each) => publishableGuide(each, registry, builtIn, papers)));
   const lenders = guides.map(({ content }) => content.season);
   const meetings = await Promise.all(
@@ -79,7 +80,7 @@ export async function checkSite(sources: Sources, request: CheckRequest): Promis
 
   const previous = await readManifest(out);
   const ownSeasons = seasons.map(({ content }) => content);
-  const library = chooseLibrary(ownSeasons, sources.library, labs, previous?.files);
+  const library = chooseLibrary(ownSeasons, shipped, labs, previous?.files);
   const guideIds = library.seasons.flatMap(({ isShipped, sessions }) =>
     isShipped ? sessions.map(({ id }) => id) : [],
   );

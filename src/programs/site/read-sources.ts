@@ -29,14 +29,13 @@ export interface Sources {
   readonly seasons: readonly SeasonFolder[];
   /** The group's guide folders that were requested or that a session borrows from. */
   readonly guides: readonly SeasonFolder[];
-  /** The other shipped seasons, which supply guides. */
-  readonly library: readonly SeasonFolder[];
   readonly isShipped: (source: Pick<SeasonFolder, "folder">) => boolean;
   readonly userLabs: readonly UserLabSource[];
   /** The simulations that the seasons were parsed with. */
   readonly registry: LabRegistry;
-  readonly ideas: IdeaCatalogue;
   readonly audience: Audience;
+  /** Reads the ideas and the other shipped seasons. That takes half a second, for which a doubt should not wait. */
+  readonly readLibrary: () => Promise<{ readonly shipped: readonly SeasonFolder[]; readonly ideas: IdeaCatalogue }>;
 }
 
 /** Rejects with one "FILE:LINE: message" line for each error. */
@@ -67,10 +66,6 @@ export async function readSources({ folders, installation, audience }: SourceReq
   const attached = hasSameLabs ? lenders : await readFolders(lenderFolders, registryWith(userLabs));
   refuseErrors(attached, labFolders);
 
-  const unlisted = shipped.filter((folder) => !listed.some((each) => resolve(each) === folder));
-  const library = await readFolders(unlisted, registryWith([]), preparsed);
-  refuseErrors(library, []);
-
   const meetings = written.filter(({ season }) => !isGuideFolder(season));
   // A guide folder is published as a season only if there is no other.
   const seasons = meetings.length > 0 ? meetings : written;
@@ -78,12 +73,16 @@ export async function readSources({ folders, installation, audience }: SourceReq
     requested: folders.length > 0 ? written : [],
     seasons,
     guides: [...written.filter((each) => !seasons.includes(each)), ...attached],
-    library,
     isShipped,
     userLabs,
     registry,
-    ideas: await readIdeaCatalogue(installation, folders.map(projectRootOf)),
     audience: audience ?? audienceOf(seasons.flatMap((each) => (isShipped(each) ? [] : each.season))),
+    async readLibrary() {
+      const unlisted = shipped.filter((folder) => !listed.some((each) => resolve(each) === folder));
+      const others = await readFolders(unlisted, registryWith([]), preparsed);
+      refuseErrors(others, []);
+      return { shipped: others, ideas: await readIdeaCatalogue(installation, folders.map(projectRootOf)) };
+    },
   };
 }
 

@@ -76,6 +76,15 @@ it("the page learns whether a question is on the session's own prose, and whethe
   expect(await ask("A leader sends heartbeats", "Why? (confidential)")).toMatchObject({ isPrivate: true });
 });
 
+it("a question is private if only the session's private text names its reading", async () => {
+  const isPrivateIn = async (publicVersion: typeof session): Promise<boolean> => {
+    const entry = fake<SessionEntry>({ origin: "built-in", session: { ...session, publicVersion } });
+    const handlers = new LanguageModels(fake({}), { entry: () => entry, link: () => fake({}) }).handlers();
+    return (await handlers.isPrivateQuestion({ body: "Why?", target: { session: "" }, reading: "one" })).isPrivate;
+  };
+  expect([await isPrivateIn(session), await isPrivateIn({ ...session, readings: [] })]).toEqual([false, true]);
+});
+
 it("nothing is sent for a paper without consent, or after a Stop that overtakes its request", async () => {
   const { handlers, model, ask } = open();
   await expect(ask("Why?", "other")).rejects.toThrow("have not agreed");

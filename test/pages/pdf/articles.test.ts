@@ -21,6 +21,7 @@ import { blogPage, paragraphsOf, startMockHost } from "#test/support/papers/web-
 import { uriOf } from "#test/support/stand-in/window";
 import { startEditor } from "../joined";
 import { made } from "../paper-parts";
+import { address } from "../webview";
 import { openTypesetter } from "../typesetter";
 
 const prose = paragraphsOf(6);
@@ -213,6 +214,8 @@ describe("a page that may not be the paper", () => {
   });
 });
 
+const isOwnScript = (url: string): boolean => url.startsWith(address) && url.endsWith(".js");
+
 describe("a hostile page", () => {
   test("runs nothing, loads nothing from another local server, and keeps only its web links", async () => {
     const requested: string[] = [];
@@ -220,7 +223,7 @@ describe("a hostile page", () => {
     const { text, links } = await read(download("/hostile"));
     expect(text).toContain("one two");
     expect([inner.requests, await opened.page.title()]).toEqual([[], "Typesetter"]);
-    expect(requested.filter((url) => !/^data:|\/article\.js$/.test(url))).toEqual([]);
+    expect(requested.filter((url) => !url.startsWith("data:") && !isOwnScript(url))).toEqual([]);
     expect(new Set(links.map(({ url }) => url))).toEqual(new Set([`${host.origin}/hostile`]));
   });
 

@@ -156,7 +156,7 @@ export const doubtReasons: Readonly<Record<DoubtKind, string>> = {
   label: "This looks private.",
   call: "This looks like a call's address or a passcode.",
   contact: "This has an email address, a telephone number or an internal link.",
-  minutes: "This looks like minutes, which this season does not publish.",
+  minutes: "This looks like minutes, but the season does not publish them, or the meeting has not begun.",
   repeat: "The same line is private elsewhere.",
 };
 

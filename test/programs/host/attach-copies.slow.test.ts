@@ -8,6 +8,7 @@ import { openClub } from "./club";
 import { openSession } from "#test/support/stand-in/window";
 
 const keepOutOfGit = vi.hoisted(() => vi.fn(async (): Promise<readonly string[]> => []));
+const write = vi.hoisted(() => vi.fn(async () => ""));
 vi.mock("vscode", () => import("#test/support/stand-in/vscode"));
 vi.mock("#programs/site/publishing", () => ({
   prepareSite: async () => ({
@@ -16,7 +17,7 @@ vi.mock("#programs/site/publishing", () => ({
     warnings: [],
     seasons: [],
     unseen: [],
-    write: async () => "",
+    write,
   }),
   keepOutOfGit,
   objectionToPages: async () => undefined,
@@ -171,6 +172,21 @@ it("says what Git would expose once the copies have been attached", async () => 
   pick.mockImplementation(tickAllButOtherSeasons);
   await services.run("idsrg.publishSeason", undefined);
   await vi.waitFor(() => expect(warn.mock.calls).toEqual([["papers/a-post.pdf papers/members-only/a-proof.pdf"]]));
+});
+
+it("reports a write that fails after Cancel came too late to stop it", async () => {
+  const { services } = await openSeason("", false);
+  const token = { isCancellationRequested: false };
+  const progress = vi.spyOn(window, "withProgress").mockImplementation((_, task) => task({}, token));
+  const show = vi.spyOn(window, "showErrorMessage").mockResolvedValue(undefined);
+  onTestFinished(() => [progress, show].forEach((spy) => spy.mockRestore()));
+  write.mockImplementationOnce(async () => {
+    token.isCancellationRequested = true;
+    throw new Error("The disk is full.");
+  });
+  const request = { season: "file:///club/sessions/web", to: Uri.file("/club/site") };
+  await services.run("idsrg.publishSeason", request);
+  expect(show.mock.calls[0]?.[0]).toContain("The disk is full.");
 });
 
 it("links a copied quotation to the group's website", async () => {

@@ -244,7 +244,7 @@ async function askForFolder({ memory }: FeatureServices): Promise<string | undef
 
 const pathOf = ({ folder }: SeasonEntry): string => vscode.Uri.parse(folder, true).fsPath;
 
-/** Returns undefined if the step fails after it has been cancelled. */
+/** Returns undefined if the step fails after `isCancelled` has told it to stop. */
 async function withProgress<T>(
   title: string,
   step: (progress: Required<RenderProgress>) => Promise<T>,
@@ -253,11 +253,12 @@ async function withProgress<T>(
   return vscode.window.withProgress(options, async (progress, token) => {
     const onProgress = (done: number, total: number): void =>
       progress.report({ increment: 100 / total, message: vscode.l10n.t("{0} of {1} sessions", done, total) });
-    const isCancelled = (): boolean => token.isCancellationRequested;
+    let hasSeenCancellation = false;
+    const isCancelled = (): boolean => (hasSeenCancellation = token.isCancellationRequested);
     try {
       return await step({ isCancelled, onProgress });
     } catch (error) {
-      if (isCancelled()) return undefined;
+      if (hasSeenCancellation) return undefined;
       throw error;
     }
   });

@@ -62,8 +62,11 @@ export async function openHomes(files: Record<string, string> = {}, settings: Re
   const state = new MemoryStore();
   const subscriptions: Disposable[] = [];
   const close = (): void => Disposable.from(...subscriptions.splice(0)).dispose();
-  onTestFinished(() => {
+  const recording = vi.spyOn(VersionStore.prototype, "record");
+  onTestFinished(async () => {
     close();
+    // A version that is still being stored would otherwise land on the next test's disk.
+    await Promise.allSettled(recording.mock.results.map(({ value }) => value));
     Object.assign(workspace, { textDocuments: [] });
     world.remoteName = undefined;
     vi.useRealTimers().unstubAllEnvs().restoreAllMocks();

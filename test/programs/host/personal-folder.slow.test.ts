@@ -75,6 +75,13 @@ describe("a personal folder that has gone", () => {
     });
   });
 
+  it("is not confused with one that a first save creates during the check", async () => {
+    const { services, disk } = await withNote();
+    const absent = await disk.readDirectory(uriOf("/none")).catch((error: unknown) => error);
+    vi.spyOn(disk, "readDirectory").mockRejectedValueOnce(absent);
+    expect(await services.personalFolder.check()).toBeUndefined();
+  });
+
   it("is noticed at the first start after an upgrade, by the versions of its notes", async () => {
     const files = { [`${storage}/versions/${hashText(String(uriOf(home)))}/folder.txt`]: "" };
     await expect(add((await openClub({ files })).services, "First")).rejects.toThrow("is missing");

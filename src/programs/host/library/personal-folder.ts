@@ -80,6 +80,8 @@ export class PersonalFolder implements vscode.Disposable {
     // Versions of its notes also show that the folder has existed.
     const versions = vscode.Uri.joinPath(this.#storage, "versions", name);
     if (!(await exists(marker)) && !(await exists(versions))) return undefined;
+    // A first save may have created the folder, and then its marker, since it was listed.
+    if (await unlessAbsent(vscode.workspace.fs.readDirectory(home))) return undefined;
     const message = vscode.l10n.t(
       "Your personal folder, {0}, is missing. Reconnect its drive, or run “Choose Where Notes Are Saved…”.",
       home.fsPath,

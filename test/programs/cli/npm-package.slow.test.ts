@@ -24,6 +24,8 @@ it("the npm package checks a guide against a PDF, and publishes the same website
     .map((name) => `media/examples/histories/${name}`);
   expect(files.map(({ path }) => path)).toEqual(
     expect.arrayContaining([
+      "dist/first-paint/covers.json",
+      "dist/first-paint/opening.html",
       "dist/lab-kit.d.ts",
       "dist/parsed-guides.json",
       "dist/write-a-session.md",

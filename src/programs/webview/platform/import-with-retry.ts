@@ -2,15 +2,15 @@
 // has the same origin as the page's other files.
 import { errorMessage } from "#base/errors";
 
-/** Chromium remembers a failed import, so a retry needs a different URL. Its error names the one that it resolved. */
-const chromiumFailure = /^Failed to fetch dynamically imported module: (.+)/;
+/** Browsers remember a failed import, so a retry needs a different URL. Chromium's and Firefox's errors name theirs. */
+const failedImport = /dynamically imported module: (.+)/;
 
 /** Runs an `import()`. Retries once, then rejects with a user-facing message. */
-export async function importWithRetry<M>(load: () => Promise<M>): Promise<M> {
+export async function importWithRetry<M>(load: () => Promise<M>, knownUrl?: string): Promise<M> {
   try {
     return await load();
   } catch (error) {
-    const url = chromiumFailure.exec(errorMessage(error))?.[1];
+    const url = knownUrl ?? failedImport.exec(errorMessage(error))?.[1];
     const retry = url === undefined ? load() : (import(`${url}?again=${Math.round(performance.now())}`) as Promise<M>);
     return await retry.catch(() => {
       throw new Error("This page could not be loaded completely. Close and reopen it.");
@@ -22,5 +22,5 @@ export async function importWithRetry<M>(load: () => Promise<M>): Promise<M> {
 export function importBundle<M>(file: string): Promise<M> {
   // The bundler would read a template inside `import()` as a pattern of source files.
   const url = `./${file}`;
-  return importWithRetry(() => import(url) as Promise<M>);
+  return importWithRetry(() => import(url) as Promise<M>, url);
 }

@@ -6,5 +6,11 @@
 import { importTypeScript } from "./import-typescript.mjs";
 import { npmCommand } from "./project.mjs";
 
-const { runTests } = await importTypeScript("test/tools/stages/main.ts");
-process.exitCode = (await runTests(process.argv.slice(2), npmCommand())) ? 0 : 1;
+try {
+  const { runTests } = await importTypeScript("test/tools/stages/main.ts");
+  process.exitCode = (await runTests(process.argv.slice(2), npmCommand())) ? 0 : 1;
+} catch (error) {
+  console.error(error);
+  console.log("0 passed, 1 failed");
+  process.exitCode = 1;
+}

@@ -1,6 +1,6 @@
-// esbuild makes a chunk for every set of entry points that share a module, and has no option to merge chunks. Modules
-// do share a chunk if the same entry points import them, so this plugin has an entry point that needs any module of a
-// group import all of them. It finds the modules with a trial build.
+// esbuild makes a chunk for every set of entry points that share a module, and has no option to merge chunks. To merge
+// a group's modules, this plugin makes every entry point that uses one of them import them all. It finds the modules
+// with a trial build.
 import { readFile } from "node:fs/promises";
 import { basename, resolve } from "node:path";
 import { build } from "esbuild";

@@ -19,8 +19,8 @@ import { RESULTS_VARIABLE } from "#test/editor/results";
 import { type Entry, parseResults } from "../stages/results";
 import { type Bug, type Suite, testPattern } from "./bug";
 
-/** A quick build keeps the posters and first paints in dist/, and reuses the excerpts. */
-const BUILT = ["dist", "out/excerpts"];
+/** A quick build keeps the posters and first paints in dist/. */
+const BUILT = ["dist"];
 
 /** A test often catches a bug by waiting in vain, so it waits less long than usual. */
 const WAIT_MS = 20_000;

@@ -81,7 +81,7 @@ async function attempt(stage: Stage, args: readonly string[], context: Context):
   if (problem !== undefined) return failing(problem);
   if (!stage.hasResults) return [{ is: "passed", title: name }];
   // An argument such as --changed may rightly select nothing.
-  return passed === 0 && args.length === 0 ? failing("it ran no test") : entries;
+  return passed === 0 && args.every((each) => each.startsWith("--maxWorkers")) ? failing("it ran no test") : entries;
 }
 
 /** Runs a program and cleans up its child processes. Returns the reason for a failure, or undefined on success. */

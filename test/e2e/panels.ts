@@ -141,13 +141,6 @@ export async function labFrame(page: Page, title = PAXOS): Promise<Frame> {
 /** The frame of the simulation beside a session's text. */
 export const simulationBeside = (reader: Frame | Page): Locator => reader.locator(".simulation-beside");
 
-/** Opens Session 2 from the sidebar and returns its frame. */
-export async function openSession2(page: Page): Promise<Frame> {
-  await showSummer(page);
-  await row(page, `Session 2: ${SESSION_2}`).click();
-  return readerFrame(page);
-}
-
 /** Follows the link from a discussion point to the start of the second ballot in the two-presidents scenario. */
 export async function openSecondBallot(reader: Frame): Promise<void> {
   const link = "a[data-lab=paxos][data-moment=second-ballot]";

@@ -187,6 +187,8 @@ test("the model also simulates a paper, whose switches work beside it and surviv
   writeFiles(join(home, "../model"), { "script.json": JSON.stringify({ reply: tandemCommentary, replies }) });
   const openPaper = () => webviewFrame(page, ".read-paper[aria-busy=false]", { timeout: START_MS });
   await runById(page, "workbench.action.closeAllEditors");
+  // Closing moves the focus, which would dismiss the list of themes.
+  await page.locator(".tabs-container .tab").first().waitFor({ state: "detached" });
   await setTheme(page, "Dark Modern");
   await runById(page, "workbench.files.action.focusFilesExplorer");
   await row(page, "tandem.pdf").dblclick();

@@ -5,7 +5,7 @@ export const draftedLabel = "Drafted by an assistant";
 export const draftedCaveat = "Nobody has marked it as reviewed, so check what it says against the paper.";
 
 export interface Drafted {
-  /** Set if an assistant wrote this, and nobody has marked it as reviewed. */
+  /** Set if an assistant wrote this, and it has not been marked as reviewed. */
   readonly isDrafted?: true;
 }
 

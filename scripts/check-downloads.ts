@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { builtInSeasons } from "#programs/host/library/built-in-sessions";
 import { downloadPaper } from "#programs/host/library/download/download";
 import { knownLabs } from "#programs/host/library/simulations/known-labs";
-import { pdfUrls } from "#reading/papers/pdf-url";
+import { pdfUrls } from "#reading/papers/identity/pdf-url";
 import { pathReadings } from "#reading/path/steps";
 import { parseSession } from "#reading/session/parse-session";
 

@@ -11,7 +11,7 @@ const modules = [
     generator: "simulations.mjs",
     inputs: ["src/simulations/{order.json,proposal-results/*.ts,{protocols,charts}/*/*lab.ts}"],
   },
-  { file: "src/reading/papers/guide-papers.ts", generator: "guide-papers.mjs", inputs: ["sessions/*/*.md"] },
+  { file: "src/reading/papers/identity/guide-papers.ts", generator: "guide-papers.mjs", inputs: ["sessions/*/*.md"] },
   { file: "src/reading/ideas/title-ideas.ts", generator: "title-ideas.mjs", inputs: ["sessions/ideas.yaml"] },
   {
     file: "src/simulator/checker/search/compiled-loops.ts",

@@ -3,14 +3,14 @@
 import { existsSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { withoutFragment } from "#base/text";
-import { pdfUrls } from "#reading/papers/pdf-url";
+import { pdfUrls } from "#reading/papers/identity/pdf-url";
 import { isArticle } from "#reading/model/reading-kind";
 import type { PlanStep, Reading } from "#reading/model/session";
 import { projectRoot } from "#test/editor/paths";
 import { makePdf } from "#test/support/papers/make-pdf";
 import { type Block, preprint, setPaper } from "#test/support/papers/set-paper";
 import { blogPage, paragraphsOf, proseOf, startMockHost } from "#test/support/papers/web-pages";
-import { shippedSeason } from "#test/programs/host/shipped-catalogue";
+import { shippedSeason } from "#test/programs/host/fixtures/shipped-catalogue";
 
 const season = "summer-2021";
 /** Added to the sessions' numbers, to tell them from the built-in ones. */

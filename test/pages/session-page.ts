@@ -17,8 +17,8 @@ import type { RpcParams, RpcPeer } from "#programs/wire/rpc";
 import { extensionUri } from "#test/support/stand-in/memory-disk";
 import { ViewColumn } from "#test/support/stand-in/vscode";
 import { uriOf } from "#test/support/stand-in/window";
-import { groupSeason } from "#test/programs/host/group-sessions";
-import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
+import { groupSeason } from "#test/programs/host/fixtures/group-sessions";
+import { shippedCatalogue } from "#test/programs/host/fixtures/shipped-catalogue";
 import { Editor, type EditorOptions, startEditor } from "./joined";
 
 type Host = typeof readerHostContract;

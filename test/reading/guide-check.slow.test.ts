@@ -5,7 +5,7 @@ import { knownLabs } from "#programs/host/library/simulations/known-labs";
 import { checkGuide, summariseCheck } from "#reading/guide-check/check-guide";
 import { findDrawingLabels } from "#reading/guide-check/drawing-labels";
 import { findQuantities } from "#reading/guide-check/quantities";
-import { QuotationFinder } from "#reading/papers/quotations";
+import { QuotationFinder } from "#reading/papers/quotations/quotations";
 import { SourcePaper } from "#reading/guide-check/source-paper";
 import { renderPage } from "#reading/page/page";
 import { parseSession } from "#reading/session/parse-session";

@@ -7,7 +7,7 @@ import { noMinutes } from "#reading/minutes/minutes";
 import { writeMinutes } from "#reading/minutes/write-minutes";
 import { addNote, changeSummary, deleteNote, editNote, type NoteChangeResult, summaryIn } from "#reading/notes/notes";
 import { withPaperDetails } from "#reading/notes/paper-details";
-import { undatedSession } from "#reading/papers/paper-session";
+import { undatedSession } from "#reading/papers/identity/paper-session";
 import { textsAfterMove, withMovedText } from "#reading/season/moved-text";
 import { commentOutField, quoted, setField } from "#reading/session/edit-front-matter";
 import { setKeptLines } from "#reading/session/kept-lines";

@@ -6,7 +6,7 @@ import { knownLabs } from "#programs/host/library/simulations/known-labs";
 import { pairOfSwitch, startsOff } from "#simulator/lab-kit/scenes/guide-runs";
 import { statedRules } from "#simulations/descriptions";
 import { labOf, type PlacedSwitch, type Scene, withSettingsOf } from "#reading/model/scene";
-import { isSamePaper } from "#reading/papers/resolve-paper";
+import { isSamePaper } from "#reading/papers/identity/resolve-paper";
 import { ownRemarksOf } from "#reading/remarks/remarks-problems";
 import { continuesScene } from "#programs/webview/stage/guide-pair";
 import { shippedSeasons } from "#test/reading/session/shipped-sessions";

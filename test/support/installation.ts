@@ -5,7 +5,7 @@ import { copyFileSync, mkdirSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { pathToFileURL } from "node:url";
 import { iconPath } from "#programs/site/posters";
-import { shippedLabs } from "#programs/site/read-labs";
+import { shippedLabs } from "#programs/site/read/read-labs";
 import { projectRoot } from "#test/editor/paths";
 
 /** Creates the installation inside `root`, and returns its path. */

@@ -4,7 +4,7 @@ import { Worker } from "node:worker_threads";
 import { decodeUnicode } from "#base/unicode";
 import { smokeTest } from "#simulator/lab-kit/checks/smoke-test";
 import type { UserLab } from "#simulator/lab-kit/user-lab";
-import { trialCommand } from "#programs/site/lab-trial";
+import { trialCommand } from "#programs/site/check/lab-trial";
 import { workersMax } from "./arguments";
 import { runCommandLine } from "./command-line";
 import { loadUserFile, type UserFile } from "./user-lab";

@@ -1,6 +1,6 @@
 // The entry point of the terminal program, its isolated process and its worker threads.
 import { isMainThread, workerData } from "node:worker_threads";
-import { trialCommand } from "#programs/site/lab-trial";
+import { trialCommand } from "#programs/site/check/lab-trial";
 import { runIsolatedCommand } from "./isolated-command";
 import { isolatedModeArgument, exitCodeOffset } from "./run-isolated";
 import { runCommandLine } from "./command-line";

@@ -8,7 +8,7 @@ import { text } from "node:stream/consumers";
 import type { SavedRun } from "#simulator/lab-kit/runs/run";
 import { hasPrivateTag } from "#reading/publishing/privacy";
 import { decodeText } from "#reading/decode-text";
-import { isOwnCode, refuseOutsideLink } from "#programs/site/own-code";
+import { isOwnCode, refuseOutsideLink } from "#programs/site/read/own-code";
 import { sandboxBundlePath } from "./sandbox-bundle";
 import { type UserFile, withUserPath } from "./user-lab";
 

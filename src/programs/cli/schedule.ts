@@ -7,7 +7,7 @@ import { decodeText, encodingWarning } from "#reading/decode-text";
 import { noCorrections } from "#reading/importer/corrections";
 import { parseSchedule, pageToSchedule } from "#reading/importer/formats/schedule-json";
 import type { ScheduleReading } from "#reading/importer/formats/schedule-schema";
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { bytesMax, fileTooLarge } from "#reading/importer/limits";
 import {
   describeAssumptions,
@@ -29,7 +29,7 @@ import { commandUsage } from "./help";
 import { localFiles } from "#programs/site/local-files";
 import type { OptionValues } from "./options";
 import { writeSeason } from "./write-season";
-import { chapterLabel, chapterOf } from "#reading/papers/chapter";
+import { chapterLabel, chapterOf } from "#reading/papers/books/chapter";
 
 const previewNotice = "This is a preview, and no files were written. To create the season, add --out sessions/NAME.";
 

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { errorMessage } from "#base/errors";
 import { type Shard, singleShard } from "#simulator/lab-kit/work-shard";
 import { decodeText } from "#reading/decode-text";
-import { replaceFiles } from "#programs/site/write-files";
+import { replaceFiles } from "#programs/site/write/write-files";
 import { UsageError } from "./arguments";
 import { loadedUserFile } from "./user-lab";
 

@@ -1,10 +1,10 @@
-// Draws the poster of a group's simulation and checks the simulation, for the publisher (`site/lab-trial.ts`).
+// Draws the poster of a group's simulation and checks the simulation, for the publisher (`site/check/lab-trial.ts`).
 import { errorMessage } from "#base/errors";
 import { defaultSearchBounds } from "#simulator/checker/search/bounds";
 import { plainCheck } from "#simulator/lab-kit/checks/plain-check";
 import type { Lab } from "#simulator/lab-kit/lab";
 import { posterSvg } from "#simulator/lab-kit/story/poster-svg";
-import { type LabTrial, trialCommand } from "#programs/site/lab-trial";
+import { type LabTrial, trialCommand } from "#programs/site/check/lab-trial";
 import { posterSize } from "#programs/site/posters";
 import { ignoring } from "#programs/wire/failures";
 import { runIsolated } from "./run-isolated";

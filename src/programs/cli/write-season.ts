@@ -25,8 +25,8 @@ import { hasMovedText, storedChanges } from "#reading/importer/season/private-de
 import { hereAndNow, type ImportSource, readPinned } from "#reading/importer/season/source";
 import { mergedTable } from "#reading/importer/season/table";
 import { localFiles } from "#programs/site/local-files";
-import { isInSessions } from "#programs/site/season-layout";
-import { editFiles } from "#programs/site/write-files";
+import { isInSessions } from "#programs/site/read/season-layout";
+import { editFiles } from "#programs/site/write/write-files";
 import { UsageError } from "./arguments";
 
 interface ImportResult {

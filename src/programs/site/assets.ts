@@ -6,10 +6,10 @@ import type { Covers } from "#reading/scenes/cover-key";
 import { pdfResourceFolders } from "#programs/wire/paper-file";
 import type { SiteLab, Stills } from "./content";
 import { listFolder, readText } from "./files";
-import type { SiteFiles } from "./output-folder";
+import type { SiteFiles } from "./write/output-folder";
 import { guidePosterName } from "#reading/library-topics";
 import { iconPath, type Poster, posterPath } from "./posters";
-import { shippedLabs } from "./read-labs";
+import { shippedLabs } from "./read/read-labs";
 
 /** The panels' bundles, the site's own scripts, the posters, and the licences of what they contain. */
 export async function readAssets(

@@ -6,7 +6,7 @@ import type { Public, PublicSeason } from "#reading/publishing/privacy";
 import { isGuideFolder } from "#reading/session/guide-folder";
 import type { LabRegistry, Reading, Season, Session } from "#reading/model/session";
 import type { Note } from "#programs/wire/reader";
-import type { SeasonFiles } from "./season-files";
+import type { SeasonFiles } from "./attachments/season-files";
 
 /** The built-in pictures that a page shows until its script has loaded, as HTML. */
 export interface Stills {

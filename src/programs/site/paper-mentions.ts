@@ -3,8 +3,8 @@
 import { getOrInsert } from "#base/maps";
 import { findCitedPaper } from "#simulator/lab-kit/cited-paper";
 import { type LabDescription, labSummaries, ruleDescriptions, statedRules } from "#simulations/descriptions";
-import { findLocationMentions } from "#reading/papers/location";
-import { haveSameGuide, resolvePaper } from "#reading/papers/resolve-paper";
+import { findLocationMentions } from "#reading/papers/references/location";
+import { haveSameGuide, resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { lendersTo } from "#reading/session/guide-folder";
 import { simulationsIn } from "#reading/remarks/remark";
 import { remarksSourceOf } from "#reading/session/remarks-file";

@@ -6,7 +6,7 @@ import { createServer, type ServerResponse } from "node:http";
 import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import { lookup } from "mrmime";
-import { readManifest } from "./output-folder";
+import { readManifest } from "./write/output-folder";
 
 export interface PreviewServer {
   readonly url: string;

@@ -1,12 +1,12 @@
 // Publishes seasons as a static website: reads them, checks them, lets the caller ask, renders and writes.
 import { setImmediate } from "node:timers/promises";
 import { formatCount } from "#base/text";
-import { type CheckedSite, type CheckRequest, checkSite, type SiteReport } from "./check-site";
-import { checkOutputFolder, type SiteFiles, writeOutputFolder } from "./output-folder";
+import { type CheckedSite, type CheckRequest, checkSite, type SiteReport } from "./check/check-site";
+import { checkOutputFolder, type SiteFiles, writeOutputFolder } from "./write/output-folder";
 import { entriesOf, entryPath } from "./pages/guides";
 import { renderSite } from "./pages/render-site";
-import type { SeasonFolder } from "./read-season-folder";
-import { readSources, type SourceRequest } from "./read-sources";
+import type { SeasonFolder } from "./read/read-season-folder";
+import { readSources, type SourceRequest } from "./read/read-sources";
 
 export type PublishRequest = SourceRequest & CheckRequest;
 

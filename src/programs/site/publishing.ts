@@ -1,10 +1,10 @@
 // The entry point of the website publisher, a bundle that the terminal and the editor both load on demand.
 export { type PreviewServer, serveFile, startPreviewServer } from "./preview-server";
 export { type PreparedSite, prepareSite, type PublishRequest, type RenderProgress } from "./publish";
-export { readFolders } from "./read-sources";
-export { recordAudience } from "./record-audience";
-export { keepOutOfGit } from "./repository";
+export { readFolders } from "./read/read-sources";
+export { recordAudience } from "./write/record-audience";
+export { keepOutOfGit } from "./write/repository";
 export { type MovedText, movePrivateText, undoMove, withBorrowedGuides } from "./compat/move-private-text";
-export type { SiteReport } from "./check-site";
-export type { Doubt } from "./doubts";
-export { objectionToPages, workflowPath, writeWorkflow } from "./workflow";
+export type { SiteReport } from "./check/check-site";
+export type { Doubt } from "./check/doubts";
+export { objectionToPages, workflowPath, writeWorkflow } from "./write/workflow";

@@ -1,7 +1,7 @@
 // The printed text of a PDF, as a page or the terminal's thread reads it from pdf.js.
 import * as z from "zod/mini";
 import type { PaperContent } from "#reading/guide-check/source-paper";
-import type { TextPiece } from "#reading/papers/text-piece";
+import type { TextPiece } from "#reading/papers/text/text-piece";
 import { codeGapOf, headingDepthOf, listingLanguageOf } from "#reading/articles/marks";
 import { ignoring } from "./failures";
 

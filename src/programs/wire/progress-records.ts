@@ -16,7 +16,7 @@ import {
   titleIdOf,
 } from "#reading/path/progress-scope";
 import { progressChangeSchema } from "./path";
-import { areUnrelatedTitles } from "#reading/papers/unrelated-titles";
+import { areUnrelatedTitles } from "#reading/papers/identity/unrelated-titles";
 import { wasTakenForNamesake } from "#reading/compat/namesake-progress";
 import { uniqueBy } from "#base/maps";
 import type { RecordKey } from "./stored-keys";

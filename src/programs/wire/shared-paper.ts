@@ -2,7 +2,7 @@
 // personal folder, and withdrawing deletes that file. The MCP server reads these copies, and never a PDF.
 import * as z from "zod/mini";
 import { parseJson } from "#base/json";
-import { uniquePaperId } from "#reading/papers/paper-session";
+import { uniquePaperId } from "#reading/papers/identity/paper-session";
 import { figureImagesSchema } from "./figure-images";
 import { paperContentSchema } from "./paper-content";
 import { paperIdentitySchema } from "./paper-file";

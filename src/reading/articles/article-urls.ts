@@ -1,6 +1,6 @@
 // Finds the web pages that make up a reading, and its copies.
 import { withoutFragment } from "#base/text";
-import { listingsOf, pdfUrls } from "../papers/pdf-url";
+import { listingsOf, pdfUrls } from "../papers/identity/pdf-url";
 import { outlineOf } from "../path/outline";
 import { isArticle } from "../model/reading-kind";
 import type { Reading, Session } from "../model/session";

@@ -1,8 +1,8 @@
 // Names the places in a saved article by its headings, because those who read the original have no page numbers.
 import { foldedWords } from "#base/text";
-import type { PaperLine } from "../papers/lines";
-import type { PaperText } from "../papers/paper-text";
-import { findSections, type Section } from "../papers/plan-anchors";
+import type { PaperLine } from "../papers/text/lines";
+import type { PaperText } from "../papers/text/paper-text";
+import { findSections, type Section } from "../papers/plans/plan-anchors";
 
 /** The name of the text between an article's title and its first heading. */
 const openingName = "Opening";

@@ -1,7 +1,7 @@
 // Restores the lines and the indentation of the code in a passage.
 import type { TextSpan } from "../anchors/searchable-text";
-import type { PassageFinder } from "../papers/passages";
-import { printedListing } from "../papers/printed-listing";
+import type { PassageFinder } from "../papers/quotations/passages";
+import { printedListing } from "../papers/quotations/printed-listing";
 
 /** Returns undefined if the passage has no code. Any prose in it runs on, in paragraphs of its own. */
 export function textWithListings(passages: PassageFinder, span: TextSpan): string | undefined {

@@ -1,9 +1,9 @@
 // Finds the listings of a saved article that are hard to read on its pages.
 import type { TextSpan } from "../anchors/searchable-text";
-import type { PaperLine } from "../papers/lines";
-import type { PaperText } from "../papers/paper-text";
-import type { TextPiece } from "../papers/text-piece";
-import { articlePage } from "../papers/article-page";
+import type { PaperLine } from "../papers/text/lines";
+import type { PaperText } from "../papers/text/paper-text";
+import type { TextPiece } from "../papers/text/text-piece";
+import { articlePage } from "../papers/layout/article-page";
 
 export interface Listing {
   readonly firstLine: PaperLine;

@@ -1,6 +1,6 @@
 // What a saved article's PDF states about itself, so that the viewer need not guess.
 import { stringOrEmpty } from "#base/json";
-import type { PaperIdentity } from "../papers/identity";
+import type { PaperIdentity } from "../papers/identity/identity";
 
 /** The key, in the PDF's information dictionary, of the original's address. It is empty if that is unknown. */
 export const originalKey = "IDSRGOriginal";

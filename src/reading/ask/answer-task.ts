@@ -1,7 +1,7 @@
 // The task of answering one of a note's questions.
 import { collapseWhitespace, joinList } from "#base/text";
 import { inertLine, isAnswered, type SavedAnswer, turnsIn, withAnswer, withFollowUp } from "../model/asked-question";
-import { floatsCitedIn } from "../papers/reference";
+import { floatsCitedIn } from "../papers/references/reference";
 import {
   directedRun,
   type Direction,

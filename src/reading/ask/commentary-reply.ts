@@ -3,8 +3,8 @@
 import { ellipsise } from "#base/text";
 import type { TextSpan } from "../anchors/searchable-text";
 import { inertCode, inertLine, inertStart, withoutMarks } from "../model/inert-text";
-import type { PageLabels } from "../papers/page-labels";
-import type { PassageFinder } from "../papers/passages";
+import type { PageLabels } from "../papers/structure/page-labels";
+import type { PassageFinder } from "../papers/quotations/passages";
 import type { ReadStep } from "../path/path";
 import { locatePassage, occurrencesOf } from "../remarks/locate-remarks";
 import { commentaryReading, doubtLabel, evidenceScheme, type Fragment, type WrittenRemark } from "../remarks/remark";

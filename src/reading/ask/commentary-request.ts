@@ -1,7 +1,7 @@
 // The requests for a paper's commentary: the paper in brief, and remarks on its hard passages. They are built from the
 // paper alone.
-import type { PageLabels } from "../papers/page-labels";
-import type { PaperText } from "../papers/paper-text";
+import type { PageLabels } from "../papers/structure/page-labels";
+import type { PaperText } from "../papers/text/paper-text";
 import { divide, lengthOf, type Stretch, stretchesOf, textOf } from "./paper-parts";
 import type { AnswerPicture } from "./pictures";
 import { cropNames, evidenceRules, fitting, menuText, tagged, untranslatedRule, voice } from "./request";

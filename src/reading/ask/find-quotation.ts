@@ -1,7 +1,7 @@
 // Finds a model's quotation in a paper, although the model may have respelt it, shortened it or added its page.
 import type { TextSpan } from "../anchors/searchable-text";
-import type { PassageFinder } from "../papers/passages";
-import { negationPattern } from "../papers/quotations";
+import type { PassageFinder } from "../papers/quotations/passages";
+import { negationPattern } from "../papers/quotations/quotations";
 import { occurrencesOf } from "../remarks/locate-remarks";
 
 /** Fewer words would be found in any paper on the subject. */

@@ -1,11 +1,11 @@
 // Divides a paper into the parts that one request each can cover. A part ends with a section where it can.
 import { sum } from "#base/numbers";
-import { attachAccents } from "../papers/accents";
+import { attachAccents } from "../papers/text/accents";
 import type { TextSpan } from "../anchors/searchable-text";
-import { isBibliographyTitle } from "../papers/headings";
-import type { PageLabels } from "../papers/page-labels";
-import { type PaperText, pagesRead } from "../papers/paper-text";
-import { findSections } from "../papers/plan-anchors";
+import { isBibliographyTitle } from "../papers/structure/headings";
+import type { PageLabels } from "../papers/structure/page-labels";
+import { type PaperText, pagesRead } from "../papers/text/paper-text";
+import { findSections } from "../papers/plans/plan-anchors";
 
 /** A stretch of the text that lies within one page and one section. */
 export interface Stretch extends TextSpan {

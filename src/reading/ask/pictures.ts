@@ -1,7 +1,7 @@
 // The pictures that may accompany an answer. A model only picks an id from this menu, so it can draw nothing itself.
 import { uniqueBy } from "#base/maps";
 import { collapseWhitespace, ellipsise, escapeRegExp, lettersAndDigits } from "#base/text";
-import type { PaperFloat } from "../papers/floats";
+import type { PaperFloat } from "../papers/structure/floats";
 import type { Remark } from "../remarks/remark";
 import type { Reply } from "./reply";
 

@@ -1,5 +1,5 @@
 // Decides which words of a line the model attributes to the paper, and which of those are part of its sentence.
-import { findQuotations } from "../papers/quotations";
+import { findQuotations } from "../papers/quotations/quotations";
 import { isQuotable } from "./find-quotation";
 import { type Inline, plain } from "./reply-inlines";
 import { citedSteps, stepsText } from "./step-citations";

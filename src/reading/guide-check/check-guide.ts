@@ -1,7 +1,7 @@
 // Checks a guide against its papers. The editor, the terminal and the MCP server all report this result, after the
 // problems that the parser finds in any session.
 import { formatCount, joinList } from "#base/text";
-import { resolvePaper } from "../papers/resolve-paper";
+import { resolvePaper } from "../papers/identity/resolve-paper";
 import { isPrivateReading } from "../publishing/privacy";
 import type { OwnRemarks } from "../remarks/remarks-problems";
 import { normalisedSource } from "../markdown/yaml/front-matter";
@@ -15,7 +15,7 @@ import { checkPlan } from "./plan-coverage";
 import { anchorProblems } from "./remark-anchors";
 import { rulePhraseProblems } from "./rule-phrases";
 import type { SourcePaper } from "./source-paper";
-import type { Span } from "../papers/quotations";
+import type { Span } from "../papers/quotations/quotations";
 import { checkYears } from "./years";
 
 export interface GuideCheck {

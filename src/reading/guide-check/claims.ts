@@ -3,7 +3,7 @@ import { getOrInsert } from "#base/maps";
 import { collapseWhitespace, ellipsise, joinList, lettersAndDigits } from "#base/text";
 import { namesAnotherWork } from "../render/paper-locations-plugin";
 import { parseDestination } from "../model/destination";
-import { findLocationMentions, parsePaperLocation } from "../papers/location";
+import { findLocationMentions, parsePaperLocation } from "../papers/references/location";
 import type { Problem } from "../model/problem";
 import type { ProseBlock } from "./guide-prose";
 import {
@@ -16,7 +16,7 @@ import {
   isMeasurement,
   type Quantity,
 } from "./quantities";
-import { findQuotations, QuotationFinder, type Span } from "../papers/quotations";
+import { findQuotations, QuotationFinder, type Span } from "../papers/quotations/quotations";
 import { isInSpan, type SourcePaper } from "./source-paper";
 
 /** Something that was looked up in a paper. It has a `problem` if it was not confirmed. */

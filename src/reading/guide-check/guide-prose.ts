@@ -11,7 +11,7 @@ import { parseCue } from "../scenes/scene-syntax";
 import { parseYaml, splitFrontMatter } from "../markdown/yaml/front-matter";
 import { Problems } from "../model/problem";
 import { readingDepths, type Session } from "../model/session";
-import type { Span } from "../papers/quotations";
+import type { Span } from "../papers/quotations/quotations";
 
 /** A paragraph, a list item, a table's row or a field's value. */
 export interface ProseBlock {

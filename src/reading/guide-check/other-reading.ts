@@ -1,6 +1,6 @@
 // Notices a PDF that belongs to another of a session's readings, such as a second edition of its paper.
 import { lettersAndDigits } from "#base/text";
-import { publicationIn } from "../papers/publication";
+import { publicationIn } from "../papers/identity/publication";
 import type { Reading } from "../model/session";
 import type { SourcePaper } from "./source-paper";
 

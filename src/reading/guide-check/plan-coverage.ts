@@ -1,7 +1,7 @@
 // Compares a reading plan with the paper's sections.
-import { isBibliographyTitle } from "../papers/headings";
-import { canonicalSectionNumber } from "../papers/numerals";
-import { anchorPlan } from "../papers/plan-anchors";
+import { isBibliographyTitle } from "../papers/structure/headings";
+import { canonicalSectionNumber } from "../papers/structure/numerals";
+import { anchorPlan } from "../papers/plans/plan-anchors";
 import { parseSectionName } from "../session/parse-plan";
 import { type Claim, error, warning } from "./claims";
 import type { PlanEntry } from "./guide-prose";

@@ -1,5 +1,5 @@
 // Reads numbers with their units, so that "64 MB" in a guide matches "64MB" or "64 megabytes" in a paper.
-import type { Span } from "../papers/quotations";
+import type { Span } from "../papers/quotations/quotations";
 
 export interface Quantity extends Span {
   readonly value: number;

@@ -1,6 +1,6 @@
 // Checks that each remark has one place in the paper: in its own section, in order, and clear of its neighbours.
 import { joinList } from "#base/text";
-import { anchorPlan, isInRange } from "../papers/plan-anchors";
+import { anchorPlan, isInRange } from "../papers/plans/plan-anchors";
 import { readSteps } from "../path/steps";
 import { type LocatedRemark, locateRemarks, occurrencesOf } from "../remarks/locate-remarks";
 import type { ParsedRemarks } from "../remarks/parse-remarks";

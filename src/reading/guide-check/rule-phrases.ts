@@ -1,10 +1,10 @@
 // Looks up the phrases by which a group's own simulations name their rules' sentences in a paper, and their sections.
-import { haveSameGuide } from "../papers/resolve-paper";
+import { haveSameGuide } from "../papers/identity/resolve-paper";
 import type { Problem } from "../model/problem";
 import { referencedLabIds } from "../model/referenced-labs";
 import type { LabRegistry, RulePhrase, Session } from "../model/session";
 import { citationProblem, type Claim, error } from "./claims";
-import { QuotationFinder } from "../papers/quotations";
+import { QuotationFinder } from "../papers/quotations/quotations";
 import type { SourcePaper } from "./source-paper";
 
 interface PhraseProblem extends Pick<Problem, "severity" | "message"> {

@@ -1,15 +1,15 @@
 // A paper as a guide's source: its text, with the place of each section, caption and page in it.
 import { bisect } from "#base/binary-search";
-import { findCaptions } from "../papers/captions";
-import { findPaperLocation } from "../papers/find-location";
-import type { PaperLine } from "../papers/lines";
-import type { PaperLocation } from "../papers/location";
-import { inferPageLabels, type PageLabels } from "../papers/page-labels";
-import { buildPaperText, type PaperText } from "../papers/paper-text";
-import { PassageFinder } from "../papers/passages";
-import { anchorPlan, findSections } from "../papers/plan-anchors";
-import type { TextPiece } from "../papers/text-piece";
-import type { Span } from "../papers/quotations";
+import { findCaptions } from "../papers/structure/captions";
+import { findPaperLocation } from "../papers/references/find-location";
+import type { PaperLine } from "../papers/text/lines";
+import type { PaperLocation } from "../papers/references/location";
+import { inferPageLabels, type PageLabels } from "../papers/structure/page-labels";
+import { buildPaperText, type PaperText } from "../papers/text/paper-text";
+import { PassageFinder } from "../papers/quotations/passages";
+import { anchorPlan, findSections } from "../papers/plans/plan-anchors";
+import type { TextPiece } from "../papers/text/text-piece";
+import type { Span } from "../papers/quotations/quotations";
 
 /** The printed text of a PDF. It includes no annotations, and so none of a reader's notes. */
 export interface PaperContent {

@@ -1,5 +1,5 @@
 // Compares a reading's year with the date on its first page, and checks that later developments come later.
-import { publicationIn } from "../papers/publication";
+import { publicationIn } from "../papers/identity/publication";
 import { type Claim, warning } from "./claims";
 import type { Field } from "./guide-prose";
 import type { SourcePaper } from "./source-paper";

@@ -1,12 +1,12 @@
 // Picks the sentences in which a paper says what it presents, how that works and what it achieves. Nothing is reworded.
 import { memoize } from "#base/maps";
 import { foldedWords } from "#base/text";
-import { abstractPagesMax } from "../papers/abstract";
-import { readBody } from "../papers/body";
-import { firstLook, framingSections } from "../papers/first-look";
-import type { PaperText } from "../papers/paper-text";
-import { isInRange } from "../papers/plan-anchors";
-import { joinParagraph, lineAt, listMarker, sentencesOf } from "../papers/prose";
+import { abstractPagesMax } from "../papers/structure/abstract";
+import { readBody } from "../papers/structure/body";
+import { firstLook, framingSections } from "../papers/plans/first-look";
+import type { PaperText } from "../papers/text/paper-text";
+import { isInRange } from "../papers/plans/plan-anchors";
+import { joinParagraph, lineAt, listMarker, sentencesOf } from "../papers/text/prose";
 import { isProse, readSentences } from "./sentences";
 
 export interface Claim {

@@ -2,12 +2,12 @@
 import { addToGroup, getOrInsert, memoize } from "#base/maps";
 import { sum } from "#base/numbers";
 import { lettersAndDigits } from "#base/text";
-import { findBibliographies } from "../papers/bibliography";
-import { readBody, type SectionRef } from "../papers/body";
-import { firstLook } from "../papers/first-look";
-import type { PaperText } from "../papers/paper-text";
-import { findSections } from "../papers/plan-anchors";
-import { listMarker } from "../papers/prose";
+import { findBibliographies } from "../papers/structure/bibliography";
+import { readBody, type SectionRef } from "../papers/structure/body";
+import { firstLook } from "../papers/plans/first-look";
+import type { PaperText } from "../papers/text/paper-text";
+import { findSections } from "../papers/plans/plan-anchors";
+import { listMarker } from "../papers/text/prose";
 import type { Idea } from "./idea";
 import { PhraseFinder, type PhraseMatch } from "./phrases";
 import {

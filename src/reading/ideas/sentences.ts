@@ -1,10 +1,10 @@
 // Splits a paper's running text into sentences, and judges how a sentence uses a name.
 import { memoize } from "#base/maps";
-import { readBody } from "../papers/body";
-import { isBibliographyTitle } from "../papers/headings";
-import type { PaperText } from "../papers/paper-text";
-import { findSections, isInRange } from "../papers/plan-anchors";
-import { type Paragraph, sentencesOf } from "../papers/prose";
+import { readBody } from "../papers/structure/body";
+import { isBibliographyTitle } from "../papers/structure/headings";
+import type { PaperText } from "../papers/text/paper-text";
+import { findSections, isInRange } from "../papers/plans/plan-anchors";
+import { type Paragraph, sentencesOf } from "../papers/text/prose";
 import type { PhraseMatch } from "./phrases";
 
 export type PaperRegion = "abstract" | "body" | "related";

@@ -1,6 +1,6 @@
 // Suggests a simulation for a session that has none, from the idea that its titles name. A wrong suggestion is worse
 // than none, so a word such as "consensus" counts only as a subject of its own, and not within a longer phrase.
-import { chapterOf } from "../papers/chapter";
+import { chapterOf } from "../papers/books/chapter";
 import { mainReadings } from "../path/steps";
 import { referencedLabIds } from "../model/referenced-labs";
 import type { Session } from "../model/session";

@@ -2,7 +2,7 @@
 // counts as used, and so is not marked, which leaves this check to warn of it.
 import { findDateRange, findDates, mayBeSectionNumber } from "#reading/dates/dated-text";
 import { isDayOff } from "#reading/dates/no-meeting";
-import { chapterLabel, chapterOf } from "#reading/papers/chapter";
+import { chapterLabel, chapterOf } from "#reading/papers/books/chapter";
 import {
   chapterWordPattern,
   isSection,
@@ -10,7 +10,7 @@ import {
   overlaps,
   rangeEnds,
   sectionWordPattern,
-} from "#reading/papers/section-ranges";
+} from "#reading/papers/books/section-ranges";
 import { mentionedRanges } from "./books/chapter-mentions";
 import type { SessionBuilder } from "./builders";
 import { findYear } from "./likely-year";

@@ -1,6 +1,6 @@
 // Corrects readings by what their titles say, whatever the layout that they came from.
-import { chapterOf } from "#reading/papers/chapter";
-import { phraseOf, resolvePaper } from "#reading/papers/resolve-paper";
+import { chapterOf } from "#reading/papers/books/chapter";
+import { phraseOf, resolvePaper } from "#reading/papers/identity/resolve-paper";
 import type { PageReading } from "./page";
 import { isCourseMaterial } from "./text/links";
 

@@ -1,5 +1,5 @@
 // Reads the planner's pasted list: a title, a link or both on each line.
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import type { AddedPaper } from "#reading/planner/edit-plan";
 import { findGuide, type LibraryPaper, parsePdfPath, type PlannedPaper } from "#reading/planner/plan";
 import { findPaperId } from "./citations/identifiers";

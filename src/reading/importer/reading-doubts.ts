@@ -1,8 +1,8 @@
 // Doubts about whether a row's reading is a paper at all, and about which paper it is.
-import { chapterOf } from "#reading/papers/chapter";
-import type { KnownPaper } from "#reading/papers/known-paper";
-import { nearMatch } from "#reading/papers/near-match";
-import { type Citation, phraseOf, resolvePaper } from "#reading/papers/resolve-paper";
+import { chapterOf } from "#reading/papers/books/chapter";
+import type { KnownPaper } from "#reading/papers/identity/known-paper";
+import { nearMatch } from "#reading/papers/identity/near-match";
+import { type Citation, phraseOf, resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { cutOff } from "./citations/citation";
 
 export interface ReadingDoubt {

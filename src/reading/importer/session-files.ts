@@ -1,7 +1,7 @@
 // Renders an imported page as season.md and one Markdown file per session.
 import { fenceKeptLines, keptLinesHeading } from "#reading/session/kept-lines";
-import { areDifferentChapters } from "#reading/papers/chapter";
-import { isSamePaper, startAtSameChapter } from "#reading/papers/same-paper";
+import { areDifferentChapters } from "#reading/papers/books/chapter";
+import { isSamePaper, startAtSameChapter } from "#reading/papers/identity/same-paper";
 import { hashText } from "#reading/hash";
 import type { Reading, Season, Session } from "#reading/model/session";
 import { isReadingTarget, isWebUrl, localPath } from "./text/links";

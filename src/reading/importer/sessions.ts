@@ -1,7 +1,7 @@
 // Finishes the sessions that have been read: applies the user's edits, then numbers the sessions.
 import { splitTrailingDate, isOnlyDate, isOnlyTime } from "#reading/dates/dated-text";
 import { type ParsedMeeting, formatMeeting, splitListedDate } from "#reading/dates/meeting-text";
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { openSlotTitle, readingRoles } from "#reading/model/session";
 import { allWordsOccurIn } from "#reading/words";
 import { isAuthorList } from "./citations/author-names";
@@ -24,8 +24,8 @@ import type { PageReading, PageSession, SessionSource } from "./page";
 import { type ReadingCandidates, withLinkRule } from "./similar";
 import { findLinks, formatMarkdownLink, isTemplateTarget, looksLikePaper } from "./text/links";
 import { cleanTitle } from "./text/plain";
-import { chapterLabel, chapterOf } from "#reading/papers/chapter";
-import { mergeRanges } from "#reading/papers/section-ranges";
+import { chapterLabel, chapterOf } from "#reading/papers/books/chapter";
+import { mergeRanges } from "#reading/papers/books/section-ranges";
 
 export interface FinishedSession {
   readonly builder: SessionBuilder;

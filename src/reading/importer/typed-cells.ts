@@ -1,13 +1,13 @@
 // Reads what the user types into the planner's cells for a date and a paper.
 import { weekdayPattern } from "#reading/dates/parse-date-time";
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import type { PlanEdit } from "#reading/planner/edit-plan";
 import type { LibraryPaper, Plan, PlannedMeeting, PlannedPaper, Slot } from "#reading/planner/plan";
 import { slotInZone } from "#reading/planner/read-plan";
 import { findPaperId } from "./citations/identifiers";
 import { parseEditedMeeting } from "./meetings";
 import { readPastedPapers } from "./pasted-papers";
-import { chapterOf } from "#reading/papers/chapter";
+import { chapterOf } from "#reading/papers/books/chapter";
 
 const leadingWeekday = new RegExp(`^\\s*${weekdayPattern}[.,]?\\s+`, "iu");
 

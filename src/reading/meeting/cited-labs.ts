@@ -1,7 +1,7 @@
 // Finds the simulations of the papers that an unguided paper builds on.
 import { lettersAndDigits } from "#base/text";
-import { firstLook, mostCited } from "../papers/first-look";
-import { knownPapers } from "../papers/known-papers";
+import { firstLook, mostCited } from "../papers/plans/first-look";
+import { knownPapers } from "../papers/identity/known-papers";
 import type { Agenda } from "./agenda";
 import type { ReadPaper } from "./spots";
 

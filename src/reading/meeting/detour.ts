@@ -1,6 +1,6 @@
 // A *detour* replaces a stop's stage, but not its heading: a place that the leader typed, or a match of a search.
-import { findText } from "../papers/find-text";
-import { canonicalFloatName } from "../papers/reference";
+import { findText } from "../papers/quotations/find-text";
+import { canonicalFloatName } from "../papers/references/reference";
 import { type Material, runOfPlace, type Stop } from "./running-order";
 import { placeSpot, spanSpot } from "./spots";
 import { placeNamedIn, type TypedLine } from "./typed-line";

@@ -1,13 +1,13 @@
 // Chooses the few figures and claims of a paper that fit into a meeting. Without a guide, the choice is a guess from
 // the paper's own cross-references, so the overview offers the remaining figures too.
-import { readBody } from "../papers/body";
-import { firstLook, type PaperFigure } from "../papers/first-look";
-import { isBibliographyTitle } from "../papers/headings";
-import type { PaperText } from "../papers/paper-text";
-import { findSections, isInRange, type Section } from "../papers/plan-anchors";
-import { sentencesOf } from "../papers/prose";
-import { isEvaluation } from "../papers/suggested-plan";
-import { isNextLine, joinLines } from "../papers/lines";
+import { readBody } from "../papers/structure/body";
+import { firstLook, type PaperFigure } from "../papers/plans/first-look";
+import { isBibliographyTitle } from "../papers/structure/headings";
+import type { PaperText } from "../papers/text/paper-text";
+import { findSections, isInRange, type Section } from "../papers/plans/plan-anchors";
+import { sentencesOf } from "../papers/text/prose";
+import { isEvaluation } from "../papers/plans/suggested-plan";
+import { isNextLine, joinLines } from "../papers/text/lines";
 
 interface Highlights {
   readonly figures: readonly PaperFigure[];

@@ -1,8 +1,8 @@
 // Finds the blocks of code in a saved article, which have no captions to find them by.
 import { memoize } from "#base/maps";
-import type { PaperLine } from "../papers/lines";
-import type { PaperText } from "../papers/paper-text";
-import { isInRange, type LineRange } from "../papers/plan-anchors";
+import type { PaperLine } from "../papers/text/lines";
+import type { PaperText } from "../papers/text/paper-text";
+import { isInRange, type LineRange } from "../papers/plans/plan-anchors";
 
 /** A shorter block is a command or a fragment, which leaves little to discuss. */
 const linesMin = 4;

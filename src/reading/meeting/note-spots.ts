@@ -2,8 +2,8 @@
 import { turnsIn } from "../model/asked-question";
 import { citedQuote, type Note } from "../model/note";
 import { areaOf, sharedArea } from "../model/pdf-box";
-import { firstLook, type PaperFigure } from "../papers/first-look";
-import { floatsCitedIn } from "../papers/reference";
+import { firstLook, type PaperFigure } from "../papers/plans/first-look";
+import { floatsCitedIn } from "../papers/references/reference";
 import { figureSpot, pageSpot, type ReadPaper, type Spot, spanSpot } from "./spots";
 
 type Citation = Note["citation"];

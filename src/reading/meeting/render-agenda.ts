@@ -8,8 +8,8 @@ import { readInlines, readLinks, withLabelsOnly } from "../markdown/inline-model
 import { opensInvitation } from "../render/invitations-plugin";
 import { parseMarkdown, renderInlineMarkdown, renderMarkdown } from "../render/markdown";
 import { replaceSpans } from "../markdown/spans";
-import { findLocationMentions } from "../papers/location";
-import { canonicalFloatName } from "../papers/reference";
+import { findLocationMentions } from "../papers/references/location";
+import { canonicalFloatName } from "../papers/references/reference";
 import { draftedFlag } from "../model/drafted";
 import { outlineOf } from "../path/outline";
 import { hasGuide } from "../path/path";

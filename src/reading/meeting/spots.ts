@@ -2,19 +2,19 @@
 import { measureText } from "#simulator/views/draw/text-metrics";
 import { headingAbove } from "../articles/heading-places";
 import type { TextSpan } from "../anchors/searchable-text";
-import { readBody } from "../papers/body";
-import { findPaperLocation } from "../papers/find-location";
-import { findText } from "../papers/find-text";
-import { firstLook, type PaperFigure } from "../papers/first-look";
-import { findFloats } from "../papers/floats";
+import { readBody } from "../papers/structure/body";
+import { findPaperLocation } from "../papers/references/find-location";
+import { findText } from "../papers/quotations/find-text";
+import { firstLook, type PaperFigure } from "../papers/plans/first-look";
+import { findFloats } from "../papers/structure/floats";
 import type { PdfBox } from "../model/pdf-box";
-import type { PaperLine } from "../papers/lines";
-import { parsePaperLocation } from "../papers/location";
-import type { PageLabels } from "../papers/page-labels";
-import type { PassageFinder } from "../papers/passages";
-import { isInRange, type LineRange } from "../papers/plan-anchors";
-import { findQuotations } from "../papers/quotations";
-import { canonicalFloatName } from "../papers/reference";
+import type { PaperLine } from "../papers/text/lines";
+import { parsePaperLocation } from "../papers/references/location";
+import type { PageLabels } from "../papers/structure/page-labels";
+import type { PassageFinder } from "../papers/quotations/passages";
+import { isInRange, type LineRange } from "../papers/plans/plan-anchors";
+import { findQuotations } from "../papers/quotations/quotations";
+import { canonicalFloatName } from "../papers/references/reference";
 import { listingAround } from "./listings";
 
 export interface ReadPaper {

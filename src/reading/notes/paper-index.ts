@@ -2,7 +2,7 @@
 import { isObject, type JsonObject, parseJson, stringOrEmpty } from "#base/json";
 import { uniqueBy } from "#base/maps";
 import { collapseWhitespace } from "#base/text";
-import type { Publication } from "../papers/publication";
+import type { Publication } from "../papers/identity/publication";
 import { hashText } from "../hash";
 
 export interface PaperIndex {

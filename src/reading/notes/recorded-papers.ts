@@ -1,7 +1,7 @@
 // The papers that a notes file is about, as its anchors record them. A note cites its paper by a reading's id, which
 // means nothing once the session has been removed or given another paper.
 import { isObject, parseJson, stringOrEmpty } from "#base/json";
-import { isSamePaper } from "../papers/resolve-paper";
+import { isSamePaper } from "../papers/identity/resolve-paper";
 import { type Reading, readingKinds, readingRoles } from "../model/session";
 import { anchoredNoteIds, anchorOf, type AnchorsFile } from "./anchors-file";
 import { isSummary, type Note, readingOfNote, summaryStep } from "../model/note";

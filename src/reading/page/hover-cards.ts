@@ -7,7 +7,7 @@ import type { UrlFor } from "../render/markdown-context";
 import { hoverCardName } from "../render/links-plugin";
 import { shadingIf } from "../markdown/shading-plugin";
 import { shortAuthors } from "../model/citation";
-import { papersOfGuide } from "../papers/known-papers";
+import { papersOfGuide } from "../papers/identity/known-papers";
 import { sessionIdLookup } from "../session/season-ids";
 import type { GlossaryEntry, Reading, Season, SeasonLink, Session } from "../model/session";
 import { isText } from "../model/reading-kind";

@@ -1,5 +1,5 @@
 // Connects a session to the guides to its papers: the built-in ones, and those in the group's guide folders.
-import { type Citation, haveSameGuide, resolvePaper } from "../papers/resolve-paper";
+import { type Citation, haveSameGuide, resolvePaper } from "../papers/identity/resolve-paper";
 import { publicSeason } from "../publishing/privacy";
 import { hasArticle, isGuideFolder } from "../session/guide-folder";
 import type { BorrowedGuide, Reading, Season, Session } from "../model/session";

@@ -2,7 +2,7 @@
 // first of the paper's borrowed guides that has it.
 import { hashText } from "../hash";
 import { type Drafted, draftedFlag } from "../model/drafted";
-import { listingsOf } from "../papers/pdf-url";
+import { listingsOf } from "../papers/identity/pdf-url";
 import { hasArticle, lendersTo } from "../session/guide-folder";
 import { remarksSourceOf } from "../session/remarks-file";
 import { shortAuthors } from "../model/citation";

@@ -1,8 +1,8 @@
 // Gives each step of a reading plan the passages of the written guide that cite its section.
 import { memoize } from "#base/maps";
 import { lettersAndDigits } from "#base/text";
-import { parsePaperLocation } from "../papers/location";
-import { canonicalSectionNumber } from "../papers/numerals";
+import { parsePaperLocation } from "../papers/references/location";
+import { canonicalSectionNumber } from "../papers/structure/numerals";
 import type { Session } from "../model/session";
 import type { ReadStep } from "./path";
 

@@ -2,8 +2,8 @@
 // attached by mistake, so this only decides what is shown together. Work is still stored under `resolvePaper`'s id.
 import { foldedWords } from "#base/text";
 import type { Reading, Season, Session } from "../model/session";
-import { chapterLabel, chapterOf } from "../papers/chapter";
-import { isSamePaper, resolvePaper } from "../papers/resolve-paper";
+import { chapterLabel, chapterOf } from "../papers/books/chapter";
+import { isSamePaper, resolvePaper } from "../papers/identity/resolve-paper";
 import { addToGroup, memoize } from "#base/maps";
 import { pathReadings } from "./steps";
 

@@ -1,6 +1,6 @@
 // Compares a plan with the sheet that was pasted into it. The differences are derived from those two alone, so none
 // can be missed, whichever edits and merges led to the plan.
-import { isSamePaper, paperName, startAtSameChapter } from "../papers/same-paper";
+import { isSamePaper, paperName, startAtSameChapter } from "../papers/identity/same-paper";
 import { editPlan, type PlanEdit } from "./edit-plan";
 import { withColumnsOf } from "./notes";
 import { findMeeting, isOpen, type Plan, type PlannedMeeting, plannedMeetings, type PlannedPaper } from "./plan";

@@ -1,8 +1,8 @@
 // The planner's edits. A date belongs to its row: only skipping a week, swapping two meetings or choosing another day
 // for the whole season moves other rows.
 import { addDays } from "../dates/instant";
-import { namesWithoutAdvice } from "../papers/reading-advice";
-import { resolvePaper } from "../papers/resolve-paper";
+import { namesWithoutAdvice } from "../papers/identity/reading-advice";
+import { resolvePaper } from "../papers/identity/resolve-paper";
 import { type Audience, openSlotTitle, type PrivateMaterial } from "../model/session";
 import { claimUniqueName } from "../slug";
 import {

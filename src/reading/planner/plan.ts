@@ -2,7 +2,7 @@
 // An unknown day or time, like any other unset text, is empty.
 import { addToGroup } from "#base/maps";
 import { isPostUrl } from "../articles/post-url";
-import { resolvePaper } from "../papers/resolve-paper";
+import { resolvePaper } from "../papers/identity/resolve-paper";
 import { addDays } from "../dates/instant";
 import { type Audience, openSlotTitle, type PrivateMaterial, type ReadingKind } from "../model/session";
 import { slugify } from "../slug";

@@ -1,5 +1,5 @@
 // Derives the planner's view of a season, and of the built-in guides, from their parsed files.
-import { knownPapers } from "../papers/known-papers";
+import { knownPapers } from "../papers/identity/known-papers";
 import { splitDocument } from "../path/guide";
 import { isMeeting } from "../schedule/calendar";
 import { findDayOffLines } from "../schedule/days-off";

@@ -2,7 +2,7 @@
 import { uniqueBy } from "#base/maps";
 import { joinList, plural, spellNumber, upperFirst } from "#base/text";
 import { parseDay } from "../dates/instant";
-import { bookKey, chapterOf } from "../papers/chapter";
+import { bookKey, chapterOf } from "../papers/books/chapter";
 import { isAskAddress, isSiteAddress } from "../session/site-settings";
 import {
   deletedMeetings,

@@ -1,9 +1,9 @@
 // Finds every occurrence of a few words in a paper, with their exact extent. Only letters and digits are compared,
 // because extraction garbles spacing, hyphens and punctuation.
 import { uniqueBy } from "#base/maps";
-import { lettersOf } from "../papers/quotations";
+import { lettersOf } from "../papers/quotations/quotations";
 import type { TextSpan } from "../anchors/searchable-text";
-import type { PassageFinder } from "../papers/passages";
+import type { PassageFinder } from "../papers/quotations/passages";
 
 export interface FragmentMatch extends TextSpan {
   /** One for each of the fragments that were looked up together. */

@@ -3,8 +3,8 @@
 import { memoize } from "#base/maps";
 import { sum } from "#base/numbers";
 import type { TextSpan } from "../anchors/searchable-text";
-import type { PaperText } from "../papers/paper-text";
-import type { PassageFinder } from "../papers/passages";
+import type { PaperText } from "../papers/text/paper-text";
+import type { PassageFinder } from "../papers/quotations/passages";
 import { FragmentFinder, type FragmentMatch } from "./fragment-finder";
 import { type Fragment, joinedFragments, type Remark, type Remarks } from "./remark";
 

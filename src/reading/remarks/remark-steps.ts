@@ -1,8 +1,8 @@
 // Fits drafted remarks to a reading's plan. They were filed under the sections of one reader's PDF, and another
 // session, another edition or a reader without the PDF has other steps.
 import { getOrInsert, memoize } from "#base/maps";
-import type { PassageFinder } from "../papers/passages";
-import { anchorPlan } from "../papers/plan-anchors";
+import type { PassageFinder } from "../papers/quotations/passages";
+import { anchorPlan } from "../papers/plans/plan-anchors";
 import type { ReadStep } from "../path/path";
 import { locatePassage } from "./locate-remarks";
 import type { Remark, Remarks } from "./remark";

@@ -1,7 +1,7 @@
 // Links references such as "(§2.3)", "Figure 1" and "p. 7" to the session's paper. A reference that follows another
 // work's name in the same parentheses, as in "(TAO paper, §8)", stays text.
 import type { MarkdownIt, StateCore, Token } from "markdown-it";
-import { findLocationMentions } from "../papers/location";
+import { findLocationMentions } from "../papers/references/location";
 import { htmlAttributes, escapeHtml } from "../markdown/escape";
 import { isFoldedTitle } from "./folded-parts-plugin";
 import { linkAttributes } from "./link-attributes";

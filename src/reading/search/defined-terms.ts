@@ -5,12 +5,12 @@ import type { FoundIdea } from "../ideas/find-ideas";
 import type { Idea } from "../ideas/idea";
 import { PhraseFinder } from "../ideas/phrases";
 import { isProse, readSentences, type Sentence } from "../ideas/sentences";
-import type { DefinedTerm } from "../papers/beside";
-import { readBody } from "../papers/body";
-import { piecesOfLine } from "../papers/excerpt";
-import { dominantTextStyle } from "../papers/lines";
-import type { PaperText } from "../papers/paper-text";
-import { listMarker } from "../papers/prose";
+import type { DefinedTerm } from "../papers/references/beside";
+import { readBody } from "../papers/structure/body";
+import { piecesOfLine } from "../papers/structure/excerpt";
+import { dominantTextStyle } from "../papers/text/lines";
+import type { PaperText } from "../papers/text/paper-text";
+import { listMarker } from "../papers/text/prose";
 import { definitionStrength, termPattern } from "./defining-words";
 import { findDefinition } from "./definitions";
 

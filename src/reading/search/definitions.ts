@@ -1,11 +1,11 @@
 // Finds the sentence in which a paper defines or introduces a term that the reader has selected.
 import { readSentences, type Sentence } from "../ideas/sentences";
-import { findAcronyms } from "../papers/acronyms";
-import { readBody } from "../papers/body";
-import { piecesOfLine } from "../papers/excerpt";
-import { dominantTextStyle } from "../papers/lines";
-import type { PaperText } from "../papers/paper-text";
-import { lineAt } from "../papers/prose";
+import { findAcronyms } from "../papers/references/acronyms";
+import { readBody } from "../papers/structure/body";
+import { piecesOfLine } from "../papers/structure/excerpt";
+import { dominantTextStyle } from "../papers/text/lines";
+import type { PaperText } from "../papers/text/paper-text";
+import { lineAt } from "../papers/text/prose";
 import { definitionEvidence, evidenceMin, termPattern } from "./defining-words";
 
 export interface Definition {

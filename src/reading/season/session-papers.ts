@@ -2,7 +2,7 @@
 import type { SharedPaper } from "../notes/shared-notes";
 import { pathReadings } from "../path/steps";
 import type { Reading, Session } from "../model/session";
-import { isSamePaper, paperIdOf } from "../papers/resolve-paper";
+import { isSamePaper, paperIdOf } from "../papers/identity/resolve-paper";
 import { outlineOf } from "../path/outline";
 import type { ProgressScope, StepNaming } from "../path/progress-scope";
 import { checkSuffixIn } from "../path/guide";

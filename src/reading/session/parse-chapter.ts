@@ -1,9 +1,9 @@
 // Parses a reading's "chapter" and "pages".
-import { chapterLabel, chapterOf, type NumberRange } from "../papers/chapter";
+import { chapterLabel, chapterOf, type NumberRange } from "../papers/books/chapter";
 import type { YamlFields } from "../markdown/yaml/fields";
 import type { Reading } from "../model/session";
 import type { ReadingFormat } from "./session-format";
-import { mergeRanges, readRanges, type SectionRange } from "../papers/section-ranges";
+import { mergeRanges, readRanges, type SectionRange } from "../papers/books/section-ranges";
 
 type Fields = YamlFields<ReadingFormat>;
 

@@ -1,5 +1,5 @@
 // What the interface calls a reading. A session's first screen uses `PathReading.noun`, to do without this parser.
-import { chapterOf } from "../papers/chapter";
+import { chapterOf } from "../papers/books/chapter";
 import { isArticle, isRecording } from "../model/reading-kind";
 import type { Reading, ReadingKind } from "../model/session";
 

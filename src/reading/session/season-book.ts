@@ -1,5 +1,5 @@
 // A season names its book once. Every chapter that names no other book, and has no source of its own, is read from it.
-import { chapterOf, isSameBookTitle } from "../papers/chapter";
+import { chapterOf, isSameBookTitle } from "../papers/books/chapter";
 import type { YamlFields } from "../markdown/yaml/fields";
 import type { Book, Reading, Season, Session } from "../model/session";
 import { foldedWords } from "#base/text";

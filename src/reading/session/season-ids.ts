@@ -1,6 +1,6 @@
 // The targets that links within a season can name.
 import { memoize } from "#base/maps";
-import { guideNames, papersOfGuide } from "../papers/known-papers";
+import { guideNames, papersOfGuide } from "../papers/identity/known-papers";
 import type { Season, SeasonLink, Session } from "../model/session";
 
 /** Lists the sessions, readings or discussion points of a season. The title of a point is its text. */

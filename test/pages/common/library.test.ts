@@ -9,7 +9,7 @@ import { libraryHostContract, libraryPageContract, type OwnPaper } from "#progra
 import { eventually } from "#test/e2e/panels";
 import { sharedBrowser } from "#test/editor/browser";
 import { step } from "#test/editor/step";
-import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
+import { shippedCatalogue } from "#test/programs/host/fixtures/shipped-catalogue";
 import { findings } from "../findings";
 import { openAlone } from "../page-alone";
 

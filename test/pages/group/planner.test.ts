@@ -12,7 +12,7 @@ import { sharedBrowser } from "#test/editor/browser";
 import { projectRoot } from "#test/editor/paths";
 import { takePicture } from "#test/editor/picture";
 import { step } from "#test/editor/step";
-import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
+import { shippedCatalogue } from "#test/programs/host/fixtures/shipped-catalogue";
 import { applied, changesFor, edited, type Folder, planOf, today, winter } from "#test/reading/planner/season-folder";
 import { openAlone } from "../page-alone";
 

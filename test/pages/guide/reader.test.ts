@@ -10,7 +10,7 @@ import type { Note } from "#programs/wire/reader";
 import { openBareLab } from "../bare-lab";
 import { eventually } from "#test/e2e/panels";
 import { step } from "#test/editor/step";
-import { groupSessions } from "#test/programs/host/group-sessions";
+import { groupSessions } from "#test/programs/host/fixtures/group-sessions";
 import { storySource } from "#test/reading/scenes/scene-sources";
 import { painted } from "../paper-parts";
 import { openSession, sessionFrom } from "../session-page";

@@ -4,7 +4,7 @@ import { listedChallenges } from "#simulator/lab-kit/play/challenges";
 import { labs } from "#simulations/index";
 import { type Casts, castsFor, labOf, type Scene, sceneOfFigure, sceneOfRun } from "#reading/model/scene";
 import type { DiscussionPoint } from "#reading/model/session";
-import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
+import { shippedCatalogue } from "#test/programs/host/fixtures/shipped-catalogue";
 
 /** The scenes that are read together, such as a guide's. */
 export interface Story {

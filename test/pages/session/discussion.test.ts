@@ -7,7 +7,7 @@ import type { Note } from "#programs/wire/note";
 import { eventually } from "#test/e2e/panels";
 import { step } from "#test/editor/step";
 import { wear } from "../player/colours";
-import { groupFile, groupSessions } from "#test/programs/host/group-sessions";
+import { groupFile, groupSessions } from "#test/programs/host/fixtures/group-sessions";
 import { storySource } from "#test/reading/scenes/scene-sources";
 import { lighthouseText, noteOf, onPassage, otherPoint } from "../lighthouse";
 import { findings } from "../findings";

@@ -8,7 +8,7 @@ import { column } from "#test/support/papers/ledger";
 import { makePdf } from "#test/support/papers/make-pdf";
 import { relayPdf } from "#test/support/papers/relay";
 import { slipway, slipwayAbstract } from "#test/support/papers/slipway";
-import { draftSessionSource } from "#reading/papers/paper-session";
+import { draftSessionSource } from "#reading/papers/identity/paper-session";
 import { uriOf } from "#test/support/stand-in/window";
 import { goToPage, line, openContents, painted, sheet, shownPage, textIsRead, useTool } from "../paper-parts";
 import { openPdf, openReadIt, pdfPath, sessionFrom } from "../session-page";

@@ -1,7 +1,7 @@
 // The ideas that a paper assumes: in the outline, underlined in the text, and on their cards.
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
-import { draftSessionSource } from "#reading/papers/paper-session";
+import { draftSessionSource } from "#reading/papers/identity/paper-session";
 import { outlineSteps } from "#reading/path/outline";
 import { pathNotStarted } from "#reading/path/progress";
 import { progressChanges } from "#reading/path/progress-changes";

@@ -4,7 +4,7 @@ import { eventually } from "#test/e2e/panels";
 import { currentPart, openGuidePart } from "#test/e2e/path-bar";
 import { complaints, runAxe } from "#test/editor/axe";
 import { step } from "#test/editor/step";
-import { groupFile, memberQuestion } from "#test/programs/host/group-sessions";
+import { groupFile, memberQuestion } from "#test/programs/host/fixtures/group-sessions";
 import { findings } from "../findings";
 import { stageOf } from "../guide/article-parts";
 import { highlighted } from "../paper-parts";

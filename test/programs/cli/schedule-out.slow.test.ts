@@ -7,8 +7,8 @@ import { runCommandLine } from "#programs/cli/command-line";
 import { importSource } from "#reading/importer/season/source";
 import { writeSeason } from "#programs/cli/write-season";
 import { readSeason } from "#reading/season/read-season";
-import { redactSeason } from "#programs/site/private-text";
-import { readSeasonFolder } from "#programs/site/read-season-folder";
+import { redactSeason } from "#programs/site/check/private-text";
+import { readSeasonFolder } from "#programs/site/read/read-season-folder";
 
 let root = "";
 beforeEach(() => void (root = mkdtempSync(join(tmpdir(), "schedule-out-"))));

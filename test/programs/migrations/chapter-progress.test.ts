@@ -3,7 +3,7 @@ import { readFileSync } from "node:fs";
 import { beforeEach, expect, it } from "vitest";
 import { PaperProgress } from "#programs/host/library/paper-progress";
 import { parseDocument } from "#programs/host/library/progress-document";
-import { MemoryStore } from "../host/memory-store";
+import { MemoryStore } from "../host/fixtures/memory-store";
 import { week, weeks } from "./chapter-weeks";
 
 const { records } = parseDocument(readFileSync(new URL("reading-progress.json", import.meta.url), "utf8"))!;

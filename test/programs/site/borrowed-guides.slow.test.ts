@@ -3,7 +3,7 @@ import { existsSync, readdirSync, readFileSync, rmSync } from "node:fs";
 import { join } from "node:path";
 import { DomUtils, parseDocument } from "htmlparser2";
 import { afterAll, beforeAll, describe, expect, it } from "vitest";
-import { knownPapers } from "#reading/papers/known-papers";
+import { knownPapers } from "#reading/papers/identity/known-papers";
 import { composePage } from "#reading/path/compose-page";
 import { outlineSteps } from "#reading/path/outline";
 import type { FullPath } from "#reading/path/path";
@@ -11,7 +11,7 @@ import { prepareSite } from "#programs/site/publishing";
 import { type SessionData, siteDataId } from "#programs/wire/site";
 import { projectRoot } from "#test/editor/paths";
 import { siteProject } from "#test/support/site-project";
-import { groupFile, groupSeason, groupSessions, memberQuestion } from "../host/group-sessions";
+import { groupFile, groupSeason, groupSessions, memberQuestion } from "../host/fixtures/group-sessions";
 import { shippedSeasons } from "#test/reading/session/shipped-sessions";
 
 const files = knownPapers.map(({ title }, at) => groupFile(at + 1, [title]));

@@ -1,6 +1,6 @@
 // A published drawing keeps only what draws it.
 import { expect, it } from "vitest";
-import { cleanDrawing } from "#programs/site/clean-drawing";
+import { cleanDrawing } from "#programs/site/attachments/clean-drawing";
 
 const clean = (svg: string): string | undefined => cleanDrawing(Buffer.from(svg))?.toString();
 const inSvg = (content: string): string => `<svg xmlns="http://www.w3.org/2000/svg">${content}</svg>`;

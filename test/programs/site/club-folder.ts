@@ -1,7 +1,7 @@
 // A small season in a temporary project, for the tests of what a website takes from it.
 import { join } from "node:path";
-import { createLabRegistry } from "#programs/site/read-labs";
-import { readSeasonFolder, type SeasonFolder } from "#programs/site/read-season-folder";
+import { createLabRegistry } from "#programs/site/read/read-labs";
+import { readSeasonFolder, type SeasonFolder } from "#programs/site/read/read-season-folder";
 import { folderWith } from "./publishable";
 
 export type Files = Readonly<Record<string, string>>;

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
 import { knownLabs } from "#programs/host/library/simulations/known-labs";
 import { guideExamplePath } from "#simulations/examples";
-import { readSeasonFolder } from "#programs/site/read-season-folder";
+import { readSeasonFolder } from "#programs/site/read/read-season-folder";
 import { prepareSite } from "#programs/site/publishing";
 import { projectRoot } from "#test/editor/paths";
 import { ferryDrawing, ferryFolderGuide, sessionOnFerry } from "#test/support/papers/ferry-folder";

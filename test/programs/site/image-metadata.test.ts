@@ -1,6 +1,6 @@
 // Published photos lose any metadata that could reveal their location, and keep what is needed to display them.
 import { expect, it } from "vitest";
-import { withoutMetadata } from "#programs/site/image-metadata";
+import { withoutMetadata } from "#programs/site/attachments/image-metadata";
 
 const bytes = (text: string): Buffer => Buffer.from(text, "latin1");
 const clean = (text: string): string | undefined => withoutMetadata(bytes(text))?.toString("latin1");

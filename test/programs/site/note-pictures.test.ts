@@ -3,7 +3,7 @@ import { symlinkSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { renderPath } from "#reading/path/render-path";
-import { createLabRegistry } from "#programs/site/read-labs";
+import { createLabRegistry } from "#programs/site/read/read-labs";
 import { sessionText } from "#test/reading/session/session-text";
 import { folderWith, publishable } from "./publishable";
 

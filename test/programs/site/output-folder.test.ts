@@ -3,9 +3,9 @@ import { execFile } from "node:child_process";
 import { mkdirSync, rmSync, statSync, utimesSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it, onTestFinished, vi } from "vitest";
-import { readFolders } from "#programs/site/read-sources";
-import { checkOutputFolder, writeOutputFolder } from "#programs/site/output-folder";
-import { keepOutOfGit } from "#programs/site/repository";
+import { readFolders } from "#programs/site/read/read-sources";
+import { checkOutputFolder, writeOutputFolder } from "#programs/site/write/output-folder";
+import { keepOutOfGit } from "#programs/site/write/repository";
 import { siteProject } from "#test/support/site-project";
 
 vi.mock("node:child_process", () => ({

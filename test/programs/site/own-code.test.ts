@@ -4,7 +4,7 @@ import { tmpdir } from "node:os";
 import { dirname, join } from "node:path";
 import { expect, it, onTestFinished } from "vitest";
 import { withDraftMark } from "#simulator/lab-kit/draft-mark";
-import { compileUserLab, findUserLabs } from "#programs/site/read-labs";
+import { compileUserLab, findUserLabs } from "#programs/site/read/read-labs";
 
 function folderWith(files: Readonly<Record<string, string>>): string {
   const root = mkdtempSync(join(tmpdir(), "own-code-"));

@@ -2,7 +2,7 @@
 import { rmSync } from "node:fs";
 import { join } from "node:path";
 import { afterAll, expect, it } from "vitest";
-import { readIdeaCatalogue } from "#programs/site/read-ideas";
+import { readIdeaCatalogue } from "#programs/site/read/read-ideas";
 import { projectRoot } from "#test/editor/paths";
 import { siteProject } from "#test/support/site-project";
 import { session } from "./club-folder";

@@ -5,7 +5,7 @@ import { join } from "node:path";
 import { PDFDocument, PDFName, PDFString } from "pdf-lib";
 import { describe, expect, it } from "vitest";
 import { hashedAnchor } from "#reading/model/anchor";
-import { objectionToPages, writeWorkflow } from "#programs/site/workflow";
+import { objectionToPages, writeWorkflow } from "#programs/site/write/workflow";
 import { pdfSaying } from "#test/support/small-pdf";
 import { season, session } from "./club-folder";
 import { website } from "./website";

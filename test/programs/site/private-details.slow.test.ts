@@ -13,11 +13,11 @@ import { calendar } from "#reading/schedule/calendar";
 import { fieldsOf, parseDetails } from "#reading/season/members-only";
 import { textsAfterMove } from "#reading/season/moved-text";
 import { readSeason } from "#reading/season/read-season";
-import { readFolders } from "#programs/site/read-sources";
-import { redactSeason } from "#programs/site/private-text";
-import { createLabRegistry } from "#programs/site/read-labs";
-import { readSeasonFolder } from "#programs/site/read-season-folder";
-import { keepOutOfGit } from "#programs/site/repository";
+import { readFolders } from "#programs/site/read/read-sources";
+import { redactSeason } from "#programs/site/check/private-text";
+import { createLabRegistry } from "#programs/site/read/read-labs";
+import { readSeasonFolder } from "#programs/site/read/read-season-folder";
+import { keepOutOfGit } from "#programs/site/write/repository";
 
 function repository() {
   const root = mkdtempSync(join(tmpdir(), "private-details-"));

@@ -3,15 +3,15 @@ import { basename } from "node:path";
 import { describe, expect, it } from "vitest";
 import { movedTextBetween } from "#reading/season/moved-text";
 import { addNotes } from "#reading/notes/notes";
-import { redactSeason, unredacted } from "#programs/site/private-text";
+import { redactSeason, unredacted } from "#programs/site/check/private-text";
 import {
   asGuides,
   publishableGuide,
   publishableSeason,
   type ReadingCopy,
   withoutMeetings,
-} from "#programs/site/public-season";
-import { readSeasonFolder } from "#programs/site/read-season-folder";
+} from "#programs/site/check/public-season";
+import { readSeasonFolder } from "#programs/site/read/read-season-folder";
 import { parse } from "#test/reading/session/session-text";
 import { clubFolder, type Files, readClub, reading, registry, season, session } from "./club-folder";
 import { folderWith, moveLosingNothing, paperRules } from "./publishable";

@@ -1,6 +1,6 @@
 // What a website takes for minutes, and how it shows those that it publishes.
 import { describe, expect, it } from "vitest";
-import { holdsMinutes, withMinutesFirst } from "#programs/site/minutes";
+import { holdsMinutes, withMinutesFirst } from "#programs/site/check/minutes";
 import { parse, sessionText } from "#test/reading/session/session-text";
 
 const sessionWith = (body: string) => parse(sessionText({}, body)).session;

@@ -3,7 +3,7 @@ import { describe, expect, it } from "vitest";
 import { noMinutes } from "#reading/minutes/minutes";
 import { writeMinutes } from "#reading/minutes/write-minutes";
 import { sharedQuestionId } from "#reading/model/point-header";
-import { notesBehindMinutes, readSharedNotes } from "#programs/site/published-note-files";
+import { notesBehindMinutes, readSharedNotes } from "#programs/site/read/published-note-files";
 import { clubFolder, type Files, readClub, reading, season, session } from "./club-folder";
 import { publishableAfterMove } from "./publishable";
 

@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { correctionsFileName } from "#reading/importer/session-files";
 import type { Audience } from "#reading/model/session";
-import type { RedactedFolder } from "#programs/site/private-text";
+import type { RedactedFolder } from "#programs/site/check/private-text";
 import { clubFolder, type Files, season, session } from "./club-folder";
 import { publishableAfterMove } from "./publishable";
 

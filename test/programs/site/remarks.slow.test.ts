@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { readGuideFile, refusePrivateGuide } from "#programs/cli/papers/guide-file";
 import { renderRemarks } from "#reading/remarks/reading-remarks";
-import { readSeasonFolder } from "#programs/site/read-season-folder";
+import { readSeasonFolder } from "#programs/site/read/read-season-folder";
 import { registry } from "./club-folder";
 import { annotated, remarksPath, sessionSource } from "#test/reading/remarks/annotated";
 import { publishable, publishableAfterMove } from "./publishable";

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { seasonWarnings } from "#programs/site/season-warnings";
+import { seasonWarnings } from "#programs/site/check/season-warnings";
 import { folderOf, parseFolder, today } from "#test/reading/planner/season-folder";
 
 const clash = ["“Raft” and “Borg” are at the same time on 27 January."];

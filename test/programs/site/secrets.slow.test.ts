@@ -12,7 +12,7 @@ import { findContactDetails } from "#reading/publishing/contact-details";
 import { readSeason } from "#reading/season/read-season";
 import type { Audience } from "#reading/model/session";
 import { prepareSite } from "#programs/site/publishing";
-import { textsOf } from "#programs/site/review";
+import { textsOf } from "#programs/site/check/review";
 import { installationIn } from "#test/support/installation";
 import { siteProject } from "#test/support/site-project";
 import { moveLosingNothing } from "./publishable";

@@ -9,8 +9,8 @@ import { sharedQuestionId } from "#reading/model/point-header";
 import { publicNotes } from "#reading/publishing/public-notes";
 import { allPublished, goneFrom } from "#reading/publishing/withheld-passages";
 import { prepareSite } from "#programs/site/publishing";
-import { createLabRegistry } from "#programs/site/read-labs";
-import { readSeasonFolder } from "#programs/site/read-season-folder";
+import { createLabRegistry } from "#programs/site/read/read-labs";
+import { readSeasonFolder } from "#programs/site/read/read-season-folder";
 import { installationIn } from "#test/support/installation";
 import { folderWith, moveLosingNothing, publishableAfterMove } from "./publishable";
 

@@ -1,7 +1,7 @@
 // Publishes Markdown as a website, for the tests that check what comes out.
 import { readdirSync, readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
-import { type Doubt, DoubtError } from "#programs/site/doubts";
+import { type Doubt, DoubtError } from "#programs/site/check/doubts";
 import { prepareSite } from "#programs/site/publish";
 import { installationIn } from "#test/support/installation";
 import { season, session } from "./club-folder";

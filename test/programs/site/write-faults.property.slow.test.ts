@@ -8,7 +8,7 @@ import { basename, dirname, join, relative } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { writeSeason } from "#programs/cli/write-season";
 import { importSource } from "#reading/importer/season/source";
-import { checkOutputFolder, writeOutputFolder } from "#programs/site/output-folder";
+import { checkOutputFolder, writeOutputFolder } from "#programs/site/write/output-folder";
 
 const disk = vi.hoisted(() => ({
   /** The number of changes that succeed before the fault. */

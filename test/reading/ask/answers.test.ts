@@ -10,7 +10,7 @@ import { tagsOf } from "#reading/markdown/notes-tags";
 import { sharedQuestions } from "#reading/meeting/shared-questions";
 import { turnsIn, withAnswer, withFollowUp, withoutAnswers } from "#reading/model/asked-question";
 import type { Note } from "#reading/model/note";
-import { PassageFinder } from "#reading/papers/passages";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { hasPrivateMarks } from "#reading/publishing/privacy";
 import { renderNote } from "#reading/render/note-markdown";
 import { type IndexedSession, noteDocument } from "#reading/search/documents";

@@ -10,8 +10,8 @@ import { pictureMenu } from "#reading/ask/pictures";
 import { isRequest } from "#reading/ask/request";
 import { runningOrder } from "#reading/meeting/running-order";
 import { renderPage } from "#reading/page/page";
-import { undatedSession } from "#reading/papers/paper-session";
-import { PassageFinder } from "#reading/papers/passages";
+import { undatedSession } from "#reading/papers/identity/paper-session";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { hasPrivateMarks } from "#reading/publishing/privacy";
 import {
   commentaryAsGuide,

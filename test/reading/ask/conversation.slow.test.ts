@@ -18,7 +18,7 @@ import type { RequestParts } from "#reading/ask/request";
 import { lengthOfRequest, type ModelRequest, type Prepared } from "#reading/ask/task";
 import { findTurn, markTurn } from "#reading/ask/turn-mark";
 import { isAnswered, turnsIn, withAnswer, withFollowUp } from "#reading/model/asked-question";
-import { PassageFinder } from "#reading/papers/passages";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { withAddition } from "#reading/remarks/commentary-file";
 import { island } from "#test/support/papers/island";
 import { makePdf } from "#test/support/papers/make-pdf";

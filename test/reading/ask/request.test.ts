@@ -2,7 +2,7 @@
 import { describe, expect, it } from "vitest";
 import { failureOf } from "#reading/ask/failures";
 import { answerRequest, isRequest, type RequestParts } from "#reading/ask/request";
-import type { PaperText } from "#reading/papers/paper-text";
+import type { PaperText } from "#reading/papers/text/paper-text";
 import { island } from "#test/support/papers/island";
 import { makePdf } from "#test/support/papers/make-pdf";
 import { textOf } from "#test/support/papers/read-pdf";

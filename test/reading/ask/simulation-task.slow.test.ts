@@ -6,7 +6,7 @@ import { type ConversationEvent, newConversation, update } from "#reading/ask/co
 import { repairsMax } from "#reading/ask/simulation-recipe";
 import type { SimulationChange, SimulationProgress } from "#reading/ask/simulation-task";
 import { type DraftedLabJob, type DraftedLabReport, unrunnable } from "#reading/model/drafted-lab-report";
-import { PassageFinder } from "#reading/papers/passages";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { withSimulation } from "#reading/remarks/commentary-simulation";
 import { locateRemarks } from "#reading/remarks/locate-remarks";
 import { parseRemarks } from "#reading/remarks/parse-remarks";

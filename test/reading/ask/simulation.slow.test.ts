@@ -8,7 +8,7 @@ import { nextDraftingStep, noDrafting } from "#reading/ask/simulation-recipe";
 import { lengthOfRequest, type Received } from "#reading/ask/task";
 import { readLinks } from "#reading/markdown/inline-model";
 import type { DraftedLabJob, DraftedLabReport } from "#reading/model/drafted-lab-report";
-import { PassageFinder } from "#reading/papers/passages";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { hasPrivateMarks } from "#reading/publishing/privacy";
 import { soundReview, tandemPdf, tandemReply, tandemSource, tandemTitle } from "#test/support/drafted-simulation";
 import { labFrom, sandboxedLabFrom } from "#test/support/own-lab";

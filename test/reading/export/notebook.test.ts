@@ -12,7 +12,7 @@ import { renderPath } from "#reading/path/render-path";
 import { publicNotebook } from "#reading/export/public-notebook";
 import { withSharedQuestions } from "#reading/meeting/agenda-notes";
 import { sharedQuestionId } from "#reading/model/point-header";
-import { groupFile, groupSessions } from "#test/programs/host/group-sessions";
+import { groupFile, groupSessions } from "#test/programs/host/fixtures/group-sessions";
 import { shippedSeasons } from "../session/shipped-sessions";
 
 const { season, session } = groupSessions([groupFile(1, ["Raft", "Spanner"])])[0]!;

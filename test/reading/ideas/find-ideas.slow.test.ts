@@ -3,7 +3,7 @@ import { findIdeas, type FoundIdea } from "#reading/ideas/find-ideas";
 import { PhraseFinder } from "#reading/ideas/phrases";
 import { ideaOfPassage, placeIdeaCards, primerOf } from "#reading/ideas/place-ideas";
 import { isClaimed, isPassing, isProse } from "#reading/ideas/sentences";
-import { buildPaperText } from "#reading/papers/paper-text";
+import { buildPaperText } from "#reading/papers/text/paper-text";
 import { rows } from "#test/support/papers/pieces";
 import { textOf } from "#test/support/papers/read-pdf";
 import { fillers, heading, paperOf, relayPdf, text } from "#test/support/papers/relay";

@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { findClaims } from "#reading/ideas/claims";
 import { findIdeas } from "#reading/ideas/find-ideas";
 import { keyIdeasOf } from "#reading/ideas/place-ideas";
-import type { PaperText } from "#reading/papers/paper-text";
+import type { PaperText } from "#reading/papers/text/paper-text";
 import { findDefinedTerms, ownWordsOn, termsUsedIn } from "#reading/search/defined-terms";
 import { textOf } from "#test/support/papers/read-pdf";
 import { fillers, heading, paperOf, text } from "#test/support/papers/relay";

@@ -5,7 +5,7 @@ import { builtInLabs, knownLabs } from "#programs/host/library/simulations/known
 import { readIdeas } from "#reading/ideas/read-ideas";
 import { describeBackground } from "#programs/site/paper-background";
 import type { Background } from "#programs/wire/background";
-import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
+import { shippedCatalogue } from "#test/programs/host/fixtures/shipped-catalogue";
 
 export const shippedIdeas = readIdeas(
   readFileSync(join(import.meta.dirname, "../../../sessions/ideas.yaml"), "utf8"),

@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { findIdeas } from "#reading/ideas/find-ideas";
 import type { Idea } from "#reading/ideas/idea";
-import { buildPaperText } from "#reading/papers/paper-text";
+import { buildPaperText } from "#reading/papers/text/paper-text";
 import { rows } from "#test/support/papers/pieces";
 
 const name = (text: string, ...near: string[]) => ({ text, near, matchesCase: false });

@@ -4,7 +4,7 @@ import { latexToText } from "#reading/importer/formats/latex";
 import { imported, parse } from "./imported";
 import { readGroupPage } from "#reading/importer/read-page";
 import { findingsOf } from "#reading/importer/marked-source/lines";
-import { chapterLabel, chapterOf } from "#reading/papers/chapter";
+import { chapterLabel, chapterOf } from "#reading/papers/books/chapter";
 import { readPlan } from "#reading/planner/read-plan";
 import { planChanges } from "#reading/planner/write-plan";
 import { publicSeason } from "#reading/publishing/privacy";

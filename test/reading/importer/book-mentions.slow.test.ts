@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { findingsOf } from "#reading/importer/marked-source/lines";
 import { findDateRange, findDates, splitTrailingDate } from "#reading/dates/dated-text";
-import { chapterLabel, chapterOf } from "#reading/papers/chapter";
+import { chapterLabel, chapterOf } from "#reading/papers/books/chapter";
 import { read } from "./previewed";
 
 const weeks = (row: string, header = ""): string[] => [

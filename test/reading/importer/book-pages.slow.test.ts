@@ -1,7 +1,7 @@
 // Book clubs' pages that spread a meeting's facts over several places.
 import { expect, it } from "vitest";
 import { readGroupPage } from "#reading/importer/read-page";
-import { chapterLabel, chapterOf } from "#reading/papers/chapter";
+import { chapterLabel, chapterOf } from "#reading/papers/books/chapter";
 
 const read = (text: string) => readGroupPage(text, "club", { today: "2027-01-02" });
 const rowsOf = (text: string) =>

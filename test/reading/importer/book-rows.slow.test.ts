@@ -1,7 +1,7 @@
 // Rows of a book club's schedule that are easily mistaken for something else.
 import { expect, it } from "vitest";
 import { describeDoubts } from "#reading/importer/page";
-import { chapterLabel, chapterOf } from "#reading/papers/chapter";
+import { chapterLabel, chapterOf } from "#reading/papers/books/chapter";
 import { marked, read, summary } from "./previewed";
 
 const days = ["2027-03-02", "2027-03-09", "2027-03-16"];

@@ -2,8 +2,8 @@
 import { expect, it, vi } from "vitest";
 import { mentionedRanges } from "#reading/importer/books/chapter-mentions";
 import { readGroupPage } from "#reading/importer/read-page";
-import { formatRanges } from "#reading/papers/section-ranges";
-import { chapterOf } from "#reading/papers/chapter";
+import { formatRanges } from "#reading/papers/books/section-ranges";
+import { chapterOf } from "#reading/papers/books/chapter";
 
 const chapters = (count: number): string => Array.from({ length: count }, (_, at) => `ch. ${at + 1}`).join(", ");
 

@@ -4,8 +4,8 @@ import { noCorrections } from "#reading/importer/corrections";
 import { readGroupPage } from "#reading/importer/read-page";
 import { findingsOf } from "#reading/importer/marked-source/lines";
 import { describeMisreading } from "#reading/importer/marked-source/misreading";
-import { resolvePaper } from "#reading/papers/resolve-paper";
-import { isSamePaper } from "#reading/papers/same-paper";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
+import { isSamePaper } from "#reading/papers/identity/same-paper";
 import { table } from "./written-down";
 
 const read = (lines: readonly string[]) => readGroupPage(lines.join("\n"), "page", { today: "2027-01-04" });

@@ -7,7 +7,7 @@ import { expect, it, onTestFinished } from "vitest";
 import { type NewQuestion, newQuestionFiles } from "#reading/meeting/question-files";
 import { readSeason } from "#reading/season/read-season";
 import type { SessionFile } from "#reading/session/session-file";
-import { readSeasonFolder } from "#programs/site/read-season-folder";
+import { readSeasonFolder } from "#programs/site/read/read-season-folder";
 import { known } from "../session/known-labs";
 
 const now = Date.parse("2027-01-05T12:00Z");

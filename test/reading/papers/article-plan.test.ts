@@ -1,7 +1,7 @@
 // Anchoring a plan in a saved article, whose headings are marked.
 import { expect, it } from "vitest";
-import type { PaperLine } from "#reading/papers/lines";
-import { anchorPlan } from "#reading/papers/plan-anchors";
+import type { PaperLine } from "#reading/papers/text/lines";
+import { anchorPlan } from "#reading/papers/plans/plan-anchors";
 
 it("matches a shortened title to a page's, although a subsection has the same words", () => {
   const headings = [

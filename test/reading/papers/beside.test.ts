@@ -1,10 +1,10 @@
 // What a paper's text cites, and what the pane makes of it.
 import { expect, it } from "vitest";
-import { besideWords, choosePicture, citedInView, fitFigures, legibilityOf } from "#reading/papers/beside";
-import { findMentions } from "#reading/papers/mentions";
-import { buildPaperText } from "#reading/papers/paper-text";
-import { PassageFinder } from "#reading/papers/passages";
-import { floatsCitedIn } from "#reading/papers/reference";
+import { besideWords, choosePicture, citedInView, fitFigures, legibilityOf } from "#reading/papers/references/beside";
+import { findMentions } from "#reading/papers/references/mentions";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import { PassageFinder } from "#reading/papers/quotations/passages";
+import { floatsCitedIn } from "#reading/papers/references/reference";
 import { piece, prose, rows, sentence } from "#test/support/papers/pieces";
 
 function mentionsIn(...lines: readonly string[]) {

@@ -1,7 +1,7 @@
 // Which lines of a book belong to a reading's chapters.
 import { expect, it } from "vitest";
-import { type PlacedEntry, withChapterMarked } from "#reading/papers/chapter-extent";
-import type { PaperLine } from "#reading/papers/lines";
+import { type PlacedEntry, withChapterMarked } from "#reading/papers/books/chapter-extent";
+import type { PaperLine } from "#reading/papers/text/lines";
 
 const titles = ["Clocks", "Quorums", "Leases", "Gossip"];
 

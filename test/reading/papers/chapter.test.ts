@@ -1,15 +1,15 @@
 // Recognising a chapter in a title, and finding it in its book.
 import { describe, expect, it } from "vitest";
 import { placeNamedIn } from "#reading/meeting/typed-line";
-import { withoutLabel } from "#reading/papers/captions";
-import { areInSameBook, chapterLabel, chapterOf, withChapterFirst } from "#reading/papers/chapter";
-import { findLabelledPages, matchEntries, spansBetween } from "#reading/papers/find-chapter";
-import { findLocationMentions } from "#reading/papers/location";
-import { canonicalFloatName } from "#reading/papers/reference";
-import { isSamePaper } from "#reading/papers/resolve-paper";
+import { withoutLabel } from "#reading/papers/structure/captions";
+import { areInSameBook, chapterLabel, chapterOf, withChapterFirst } from "#reading/papers/books/chapter";
+import { findLabelledPages, matchEntries, spansBetween } from "#reading/papers/books/find-chapter";
+import { findLocationMentions } from "#reading/papers/references/location";
+import { canonicalFloatName } from "#reading/papers/references/reference";
+import { isSamePaper } from "#reading/papers/identity/resolve-paper";
 import { parseSession } from "#reading/session/parse-session";
 import { known } from "../session/known-labs";
-import { bookmarkedOutline } from "#reading/papers/book-outline";
+import { bookmarkedOutline } from "#reading/papers/books/book-outline";
 
 it.each([
   ["A Book on Shops, chapter 5: Replication", "A Book on Shops", "Chapter 5", "Replication"],

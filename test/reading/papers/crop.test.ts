@@ -1,10 +1,10 @@
 // A crop holds all of its float and nothing else, or says that it is unsure.
 import { expect, it } from "vitest";
-import { cropFloat } from "#reading/papers/crop";
-import { findFloats } from "#reading/papers/floats";
-import { overlaps, type PageBox } from "#reading/papers/page-box";
-import { buildPaperText } from "#reading/papers/paper-text";
-import type { TextPiece } from "#reading/papers/text-piece";
+import { cropFloat } from "#reading/papers/layout/crop";
+import { findFloats } from "#reading/papers/structure/floats";
+import { overlaps, type PageBox } from "#reading/papers/layout/page-box";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import type { TextPiece } from "#reading/papers/text/text-piece";
 import { contains, drawing, inkOn, printOf, viewBox } from "#test/support/papers/inked";
 import { piece, prose, rows, sentence } from "#test/support/papers/pieces";
 

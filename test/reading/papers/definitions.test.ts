@@ -1,8 +1,8 @@
 // Finding the sentence in which a paper defines a selected term.
 import { expect, it } from "vitest";
 import { findDefinition } from "#reading/search/definitions";
-import { buildPaperText } from "#reading/papers/paper-text";
-import type { TextPiece } from "#reading/papers/text-piece";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import type { TextPiece } from "#reading/papers/text/text-piece";
 
 /** Words between asterisks are in another font. */
 const paper = buildPaperText([

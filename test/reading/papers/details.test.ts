@@ -1,13 +1,13 @@
 // A paper's details and citations, on layouts taken from published papers.
 import { describe, expect, it } from "vitest";
-import { attachAccents, findWithDetachedAccents } from "#reading/papers/accents";
-import { bibliographiesFor, findBibliographies } from "#reading/papers/bibliography";
-import { citesPaper, linkInEntry } from "#reading/papers/cited-entry";
-import { findFloats, floatWithCaptionAt } from "#reading/papers/floats";
-import { findHeadings } from "#reading/papers/headings";
-import { identifyPaper } from "#reading/papers/identity";
-import { buildPaperText } from "#reading/papers/paper-text";
-import type { TextPiece } from "#reading/papers/text-piece";
+import { attachAccents, findWithDetachedAccents } from "#reading/papers/text/accents";
+import { bibliographiesFor, findBibliographies } from "#reading/papers/structure/bibliography";
+import { citesPaper, linkInEntry } from "#reading/papers/references/cited-entry";
+import { findFloats, floatWithCaptionAt } from "#reading/papers/structure/floats";
+import { findHeadings } from "#reading/papers/structure/headings";
+import { identifyPaper } from "#reading/papers/identity/identity";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import type { TextPiece } from "#reading/papers/text/text-piece";
 import { piece, prose, rows, sentence } from "#test/support/papers/pieces";
 
 describe("identifyPaper", () => {

@@ -1,13 +1,13 @@
 // The statements and equations that a paper's text refers to, and how much of each is shown.
 import { expect, it } from "vitest";
-import { citedInView } from "#reading/papers/beside";
-import { findEquations } from "#reading/papers/equations";
-import { findMentions } from "#reading/papers/mentions";
-import { buildPaperText, type InternalLink } from "#reading/papers/paper-text";
-import { PassageFinder } from "#reading/papers/passages";
-import { cropArea } from "#reading/papers/printed-area";
-import { findStatements } from "#reading/papers/statements";
-import type { TextPiece } from "#reading/papers/text-piece";
+import { citedInView } from "#reading/papers/references/beside";
+import { findEquations } from "#reading/papers/structure/equations";
+import { findMentions } from "#reading/papers/references/mentions";
+import { buildPaperText, type InternalLink } from "#reading/papers/text/paper-text";
+import { PassageFinder } from "#reading/papers/quotations/passages";
+import { cropArea } from "#reading/papers/formulas/printed-area";
+import { findStatements } from "#reading/papers/structure/statements";
+import type { TextPiece } from "#reading/papers/text/text-piece";
 import { piece, prose, rows, sentence } from "#test/support/papers/pieces";
 
 const inFont = (font: string, pieces: readonly TextPiece[]) => pieces.map((each) => ({ ...each, font }));

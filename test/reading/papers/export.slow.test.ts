@@ -3,7 +3,7 @@ import { getDocument, type PDFDocumentProxy, VerbosityLevel } from "pdfjs-dist/l
 import { degrees, PDFDocument, StandardFonts } from "pdf-lib";
 import { expect, it, onTestFinished } from "vitest";
 import { toPlainText } from "#reading/export/plain-text";
-import { PassageFinder } from "#reading/papers/passages";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import type { LocatedNote, NoteLocation } from "#programs/webview/notes/note-location";
 import { annotatedPdf } from "#programs/webview/pdf/export/annotated-pdf";
 import { notesToAnnotations } from "#programs/webview/pdf/export/annotations";

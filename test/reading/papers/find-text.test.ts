@@ -1,8 +1,8 @@
 // Find matches whatever can be selected and copied.
 import { expect, it } from "vitest";
-import { findInPlainText, findText } from "#reading/papers/find-text";
-import { buildPaperText } from "#reading/papers/paper-text";
-import { PassageFinder } from "#reading/papers/passages";
+import { findInPlainText, findText } from "#reading/papers/quotations/find-text";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { rows } from "#test/support/papers/pieces";
 
 const passages = new PassageFinder(

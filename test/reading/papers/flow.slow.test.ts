@@ -1,17 +1,17 @@
 // One column, from a page's text and ink to the strips that are drawn.
 import { expect, it } from "vitest";
-import { cropFloat } from "#reading/papers/crop";
-import { findFloats } from "#reading/papers/floats";
-import { placeInserts } from "#reading/papers/flow";
-import { cutUnder, lineAboveAreaNote } from "#reading/papers/gaps";
-import { fromPdf, holds, overlaps, type PageBox } from "#reading/papers/page-box";
-import { pageContent } from "#reading/papers/page-content";
-import { measurePaper } from "#reading/papers/page-geometry";
-import { inferPageLabels } from "#reading/papers/page-labels";
-import { buildPaperText } from "#reading/papers/paper-text";
-import { slicePage } from "#reading/papers/slices";
-import { partAt, stackSlices, stripsOf, toStack, withGaps } from "#reading/papers/stack";
-import type { TextPiece } from "#reading/papers/text-piece";
+import { cropFloat } from "#reading/papers/layout/crop";
+import { findFloats } from "#reading/papers/structure/floats";
+import { placeInserts } from "#reading/papers/layout/flow";
+import { cutUnder, lineAboveAreaNote } from "#reading/papers/layout/gaps";
+import { fromPdf, holds, overlaps, type PageBox } from "#reading/papers/layout/page-box";
+import { pageContent } from "#reading/papers/layout/page-content";
+import { measurePaper } from "#reading/papers/layout/page-geometry";
+import { inferPageLabels } from "#reading/papers/structure/page-labels";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import { slicePage } from "#reading/papers/layout/slices";
+import { partAt, stackSlices, stripsOf, toStack, withGaps } from "#reading/papers/layout/stack";
+import type { TextPiece } from "#reading/papers/text/text-piece";
 import { contains, drawing, inkOn, printOf, viewBox } from "#test/support/papers/inked";
 import { piece, prose } from "#test/support/papers/pieces";
 

@@ -1,9 +1,9 @@
 // Telling footnotes and footers from the running text above them.
 import { expect, it } from "vitest";
-import { findUnchanged } from "#reading/papers/follow-passage";
-import { findFooterLines, findFootnotes } from "#reading/papers/footnotes";
-import type { PaperLine } from "#reading/papers/lines";
-import { PassageFinder } from "#reading/papers/passages";
+import { findUnchanged } from "#reading/papers/quotations/follow-passage";
+import { findFooterLines, findFootnotes } from "#reading/papers/structure/footnotes";
+import type { PaperLine } from "#reading/papers/text/lines";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { footnoted } from "#test/support/papers/footnoted";
 import { textOf } from "#test/support/papers/read-pdf";
 

@@ -1,10 +1,10 @@
 // Where a column is opened for a note, and when one column is the default.
 import { expect, it } from "vitest";
-import { cutUnder, lineAboveNote } from "#reading/papers/gaps";
-import { inkRows } from "#reading/papers/ink";
-import type { PageBox } from "#reading/papers/page-box";
-import { buildPaperText } from "#reading/papers/paper-text";
-import { fromStack, stackSlices, toStack, withGaps } from "#reading/papers/stack";
+import { cutUnder, lineAboveNote } from "#reading/papers/layout/gaps";
+import { inkRows } from "#reading/papers/layout/ink";
+import type { PageBox } from "#reading/papers/layout/page-box";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import { fromStack, stackSlices, toStack, withGaps } from "#reading/papers/layout/stack";
 import { prefersStream } from "#programs/webview/pdf/stream/stream-choice";
 
 const box = (top: number, bottom: number, left = 0, right = 96): PageBox => ({ left, top, right, bottom });

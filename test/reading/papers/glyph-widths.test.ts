@@ -1,7 +1,7 @@
 // Where the letters of a Type 3 font are printed, according to the operations of a real pdf.js.
 import { getDocument, type PDFPageProxy, VerbosityLevel } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { expect, it } from "vitest";
-import { shareBefore } from "#reading/papers/letter-places";
+import { shareBefore } from "#reading/papers/text/letter-places";
 import { glyphWidthsOn } from "#programs/webview/pdf/glyph-widths";
 import { readPageText } from "#programs/wire/paper-content";
 

@@ -2,11 +2,11 @@
 import { describe, expect, it } from "vitest";
 import { builtInLabs, knownLabs } from "#programs/host/library/simulations/known-labs";
 import { renderPage } from "#reading/page/page";
-import { guessNote, isSamePaper, paperIdOf, resolvePaper } from "#reading/papers/resolve-paper";
-import { knownPapers } from "#reading/papers/known-papers";
-import { guidePapers } from "#reading/papers/guide-papers";
-import { aliases } from "#reading/papers/paper-aliases";
-import { draftSessionSource } from "#reading/papers/paper-session";
+import { guessNote, isSamePaper, paperIdOf, resolvePaper } from "#reading/papers/identity/resolve-paper";
+import { knownPapers } from "#reading/papers/identity/known-papers";
+import { guidePapers } from "#reading/papers/identity/guide-papers";
+import { aliases } from "#reading/papers/identity/paper-aliases";
+import { draftSessionSource } from "#reading/papers/identity/paper-session";
 import { readSeason } from "#reading/season/read-season";
 import { classics, shippedSeasons } from "../session/shipped-sessions";
 

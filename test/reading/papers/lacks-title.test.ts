@@ -1,8 +1,8 @@
 // The guess that a PDF is a different paper from the reading.
 import { expect, test } from "vitest";
-import { lacksTitle } from "#reading/papers/lacks-title";
-import { otherPaperIn } from "#reading/papers/other-paper";
-import { buildPaperText } from "#reading/papers/paper-text";
+import { lacksTitle } from "#reading/papers/identity/lacks-title";
+import { otherPaperIn } from "#reading/papers/identity/other-paper";
+import { buildPaperText } from "#reading/papers/text/paper-text";
 
 const prose = "The clerk counts the ferries. ".repeat(20);
 const paperOf = (pages: readonly string[]) =>

@@ -1,7 +1,7 @@
 // A link's preview is the whole bibliography entry, and nothing from the next one.
 import { expect, it } from "vitest";
-import type { PaperLine } from "#reading/papers/lines";
-import { textAtDestination } from "#reading/papers/bibliography";
+import type { PaperLine } from "#reading/papers/text/lines";
+import { textAtDestination } from "#reading/papers/structure/bibliography";
 
 const lines = (texts: readonly (readonly [text: string, left: number])[]): readonly PaperLine[] =>
   texts.map(([text, left], row) => ({

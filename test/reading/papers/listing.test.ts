@@ -1,9 +1,9 @@
 // A tall listing in the pane.
 import { expect, it } from "vitest";
-import { fitFigures, legibilityOf } from "#reading/papers/beside";
-import type { PaperFigure } from "#reading/papers/first-look";
-import { offsetOfNamedPart } from "#reading/papers/listing";
-import { buildPaperText } from "#reading/papers/paper-text";
+import { fitFigures, legibilityOf } from "#reading/papers/references/beside";
+import type { PaperFigure } from "#reading/papers/plans/first-look";
+import { offsetOfNamedPart } from "#reading/papers/structure/listing";
+import { buildPaperText } from "#reading/papers/text/paper-text";
 import { piece, rows } from "#test/support/papers/pieces";
 
 const body = Array<string>(12).fill("send txn to ReceiveBatch(txn) of that region");

@@ -1,5 +1,5 @@
 import { expect, it } from "vitest";
-import { findWithLostLigatures, lostGlyphRepair } from "#reading/papers/lost-glyphs";
+import { findWithLostLigatures, lostGlyphRepair } from "#reading/papers/text/lost-glyphs";
 
 const repaired = (text: string): string => lostGlyphRepair(text)(text);
 

@@ -1,11 +1,11 @@
 // Locating a chapter in a PDF, and the plan that follows from it.
 import { getDocument, VerbosityLevel } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { expect, it, onTestFinished } from "vitest";
-import { chapterOf } from "#reading/papers/chapter";
+import { chapterOf } from "#reading/papers/books/chapter";
 import { locateChapter } from "#programs/webview/pdf/open-chapter";
 import { makePdf } from "#test/support/papers/make-pdf";
 import { type Block, preprint, setPaper } from "#test/support/papers/set-paper";
-import { derivePlan } from "#reading/papers/suggested-plan";
+import { derivePlan } from "#reading/papers/plans/suggested-plan";
 import { extractPaperText } from "#programs/webview/pdf/extract-text";
 import { bookPdf } from "#test/support/papers/book";
 

@@ -1,12 +1,12 @@
 // In another version of a PDF, no note is silently attached to different words or a different picture.
 import { describe, expect, it } from "vitest";
-import type { Pixels } from "#reading/papers/compare-pictures";
+import type { Pixels } from "#reading/papers/layout/compare-pictures";
 import type { PdfBox } from "#reading/model/pdf-box";
 import { followArea } from "#programs/webview/pdf/notes/follow-area";
-import { followPassage } from "#reading/papers/follow-passage";
-import { landmarkOf } from "#reading/papers/landmarks";
-import { buildPaperText } from "#reading/papers/paper-text";
-import { PassageFinder } from "#reading/papers/passages";
+import { followPassage } from "#reading/papers/quotations/follow-passage";
+import { landmarkOf } from "#reading/papers/quotations/landmarks";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { describeOutcomes } from "#programs/webview/pdf/notes/version-message";
 import { prose, rows } from "#test/support/papers/pieces";
 

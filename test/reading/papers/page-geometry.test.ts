@@ -1,7 +1,7 @@
 // Cropping a paper's margins, and the room that it gets on screen.
 import { expect, it } from "vitest";
-import { measurePaper } from "#reading/papers/page-geometry";
-import { buildPaperText } from "#reading/papers/paper-text";
+import { measurePaper } from "#reading/papers/layout/page-geometry";
+import { buildPaperText } from "#reading/papers/text/paper-text";
 import { placeCards } from "#programs/webview/pdf/notes/card-placement";
 
 let serial = 0;

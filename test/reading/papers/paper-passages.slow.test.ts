@@ -2,7 +2,7 @@
 import { expect, it } from "vitest";
 import { findQuote, quoteOf } from "#reading/anchors/anchors";
 import { searchableText, expandToWords } from "#reading/anchors/searchable-text";
-import type { PaperText } from "#reading/papers/paper-text";
+import type { PaperText } from "#reading/papers/text/paper-text";
 import { parseMarkdown } from "#reading/render/markdown";
 import { plainText } from "#reading/markdown/blocks-plugin";
 import { island } from "#test/support/papers/island";

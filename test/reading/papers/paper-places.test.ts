@@ -2,11 +2,11 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { findPaperLocation } from "#reading/papers/find-location";
-import { findHeadings } from "#reading/papers/headings";
-import { inferPageLabels, printedPageOffset } from "#reading/papers/page-labels";
-import type { PaperText } from "#reading/papers/paper-text";
-import { findLocationMentions, parsePaperLocation } from "#reading/papers/location";
+import { findPaperLocation } from "#reading/papers/references/find-location";
+import { findHeadings } from "#reading/papers/structure/headings";
+import { inferPageLabels, printedPageOffset } from "#reading/papers/structure/page-labels";
+import type { PaperText } from "#reading/papers/text/paper-text";
+import { findLocationMentions, parsePaperLocation } from "#reading/papers/references/location";
 import { island } from "#test/support/papers/island";
 import { makePdf } from "#test/support/papers/make-pdf";
 import { textOf } from "#test/support/papers/read-pdf";

@@ -4,10 +4,10 @@ import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { findQuote, quoteOf } from "#reading/anchors/anchors";
 import { searchableText, expandToWords } from "#reading/anchors/searchable-text";
-import { followPassage } from "#reading/papers/follow-passage";
-import { PassageFinder } from "#reading/papers/passages";
-import { buildPaperText, type PaperText } from "#reading/papers/paper-text";
-import type { TextPiece } from "#reading/papers/text-piece";
+import { followPassage } from "#reading/papers/quotations/follow-passage";
+import { PassageFinder } from "#reading/papers/quotations/passages";
+import { buildPaperText, type PaperText } from "#reading/papers/text/paper-text";
+import type { TextPiece } from "#reading/papers/text/text-piece";
 import { textOf } from "#test/support/papers/read-pdf";
 
 const made = (name: string): Promise<PaperText> =>

@@ -1,13 +1,13 @@
 // Reading plans in a PDF: anchoring them in any edition, and deriving one.
 import { describe, expect, it } from "vitest";
 import { knownLabs } from "#programs/host/library/simulations/known-labs";
-import type { PaperLine } from "#reading/papers/lines";
-import { anchorPlan, stepInView, withoutLabels } from "#reading/papers/plan-anchors";
-import { suggestPlan } from "#reading/papers/suggested-plan";
+import type { PaperLine } from "#reading/papers/text/lines";
+import { anchorPlan, stepInView, withoutLabels } from "#reading/papers/plans/plan-anchors";
+import { suggestPlan } from "#reading/papers/plans/suggested-plan";
 import { renderPath } from "#reading/path/render-path";
 import { parseSession } from "#reading/session/parse-session";
-import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
-import { outlineRows } from "#reading/papers/outline-rows";
+import { shippedCatalogue } from "#test/programs/host/fixtures/shipped-catalogue";
+import { outlineRows } from "#reading/papers/plans/outline-rows";
 
 const prose = Array.from({ length: 34 }, () => "the keeper lights the lamp and writes down the hour.");
 

@@ -2,12 +2,12 @@
 import { readFileSync } from "node:fs";
 import { join } from "node:path";
 import { beforeAll, describe, expect, it } from "vitest";
-import { findPaperLocation } from "#reading/papers/find-location";
-import { findHeadings } from "#reading/papers/headings";
-import type { PaperText } from "#reading/papers/paper-text";
-import { PassageFinder } from "#reading/papers/passages";
-import { findLocationMentions, parsePaperLocation } from "#reading/papers/location";
-import { crossReferenceAt } from "#reading/papers/reference";
+import { findPaperLocation } from "#reading/papers/references/find-location";
+import { findHeadings } from "#reading/papers/structure/headings";
+import type { PaperText } from "#reading/papers/text/paper-text";
+import { PassageFinder } from "#reading/papers/quotations/passages";
+import { findLocationMentions, parsePaperLocation } from "#reading/papers/references/location";
+import { crossReferenceAt } from "#reading/papers/references/reference";
 import { column, ledger } from "#test/support/papers/ledger";
 import { makePdf } from "#test/support/papers/make-pdf";
 import { textOf } from "#test/support/papers/read-pdf";

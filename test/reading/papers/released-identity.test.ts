@@ -1,7 +1,7 @@
 // Progress, notes, PDFs and reading positions are stored under a paper's id, which cannot change without a migration.
 import { expect, it } from "vitest";
 import { borrowGuides } from "#reading/path/borrow-guides";
-import { isSamePaper, paperIdOf, resolvePaper } from "#reading/papers/resolve-paper";
+import { isSamePaper, paperIdOf, resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { readSeason } from "#reading/season/read-season";
 import { knownLabs } from "#programs/host/library/simulations/known-labs";
 

@@ -1,12 +1,12 @@
 // Finding the sentences in which a paper states its simulations' rules.
 import { expect, it } from "vitest";
 import { statedRules } from "#simulations/descriptions";
-import { splitQuotation, withQuotation } from "#reading/papers/location";
-import { buildPaperText } from "#reading/papers/paper-text";
-import { PassageFinder } from "#reading/papers/passages";
-import { quotedLine } from "#reading/papers/quoted-line";
-import { resolvePaper } from "#reading/papers/resolve-paper";
-import { SentenceFinder } from "#reading/papers/sentence-finder";
+import { splitQuotation, withQuotation } from "#reading/papers/references/location";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import { PassageFinder } from "#reading/papers/quotations/passages";
+import { quotedLine } from "#reading/papers/quotations/quoted-line";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
+import { SentenceFinder } from "#reading/papers/quotations/sentence-finder";
 import { isRuleOff, type LocatedRule, locateRules } from "#programs/webview/pdf/rules/located-rules";
 import { ledger } from "#test/support/papers/ledger";
 import { rows } from "#test/support/papers/pieces";

@@ -1,12 +1,12 @@
 import { expect, test } from "vitest";
 import { sectionNamedIn } from "#reading/articles/heading-places";
 import { crampedListings } from "#reading/articles/listings";
-import { findHeadings } from "#reading/papers/headings";
-import { measurePaper } from "#reading/papers/page-geometry";
-import { buildPaperText } from "#reading/papers/paper-text";
-import { PassageFinder } from "#reading/papers/passages";
-import { anchorPlan } from "#reading/papers/plan-anchors";
-import type { TextPiece } from "#reading/papers/text-piece";
+import { findHeadings } from "#reading/papers/structure/headings";
+import { measurePaper } from "#reading/papers/layout/page-geometry";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import { PassageFinder } from "#reading/papers/quotations/passages";
+import { anchorPlan } from "#reading/papers/plans/plan-anchors";
+import type { TextPiece } from "#reading/papers/text/text-piece";
 
 type Line = string | (Partial<TextPiece> & { readonly text: string });
 

@@ -1,14 +1,14 @@
 // An old journal's scan: its facing pages have very different margins, and its captions are above their figures.
 import { expect, it } from "vitest";
-import { cropFloat } from "#reading/papers/crop";
-import { findFloats } from "#reading/papers/floats";
-import { boundsOf, grow, overlaps, type PageBox } from "#reading/papers/page-box";
-import { pageContent } from "#reading/papers/page-content";
-import { measurePaper } from "#reading/papers/page-geometry";
-import { inferPageLabels } from "#reading/papers/page-labels";
-import { buildPaperText } from "#reading/papers/paper-text";
-import { slicePage } from "#reading/papers/slices";
-import type { TextPiece } from "#reading/papers/text-piece";
+import { cropFloat } from "#reading/papers/layout/crop";
+import { findFloats } from "#reading/papers/structure/floats";
+import { boundsOf, grow, overlaps, type PageBox } from "#reading/papers/layout/page-box";
+import { pageContent } from "#reading/papers/layout/page-content";
+import { measurePaper } from "#reading/papers/layout/page-geometry";
+import { inferPageLabels } from "#reading/papers/structure/page-labels";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import { slicePage } from "#reading/papers/layout/slices";
+import type { TextPiece } from "#reading/papers/text/text-piece";
 import { drawing, inkOn, printOf, viewBox } from "#test/support/papers/inked";
 import { piece, rows } from "#test/support/papers/pieces";
 

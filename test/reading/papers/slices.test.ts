@@ -1,9 +1,9 @@
 // Cutting a page into a stream of columns, and mapping between the page and the stream.
 import { expect, it } from "vitest";
-import { inkBoxes, shadesOf } from "#reading/papers/ink";
-import { intersection, overlaps, type PageBox, pointBox } from "#reading/papers/page-box";
-import { type PageContent, slicePage } from "#reading/papers/slices";
-import { cropPage, fromStack, piecesInStack, stackSlices, toStack } from "#reading/papers/stack";
+import { inkBoxes, shadesOf } from "#reading/papers/layout/ink";
+import { intersection, overlaps, type PageBox, pointBox } from "#reading/papers/layout/page-box";
+import { type PageContent, slicePage } from "#reading/papers/layout/slices";
+import { cropPage, fromStack, piecesInStack, stackSlices, toStack } from "#reading/papers/layout/stack";
 
 const box = (left: number, top: number, width: number, height: number): PageBox => ({
   left,

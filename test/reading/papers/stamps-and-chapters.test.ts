@@ -1,9 +1,9 @@
 import { expect, it } from "vitest";
-import { outlineRows } from "#reading/papers/outline-rows";
-import { buildPaperText } from "#reading/papers/paper-text";
-import { PassageFinder } from "#reading/papers/passages";
-import { publicationIn } from "#reading/papers/publication";
-import { suggestPlan } from "#reading/papers/suggested-plan";
+import { outlineRows } from "#reading/papers/plans/outline-rows";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import { PassageFinder } from "#reading/papers/quotations/passages";
+import { publicationIn } from "#reading/papers/identity/publication";
+import { suggestPlan } from "#reading/papers/plans/suggested-plan";
 import { piece, prose, rows } from "#test/support/papers/pieces";
 
 it("a passage across a page break omits the publisher's stamps and the small print", () => {

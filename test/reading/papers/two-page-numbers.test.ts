@@ -1,7 +1,7 @@
 // Proceedings may print their page numbers beside those of the paper.
 import { expect, it } from "vitest";
-import { inferPageLabels } from "#reading/papers/page-labels";
-import { buildPaperText } from "#reading/papers/paper-text";
+import { inferPageLabels } from "#reading/papers/structure/page-labels";
+import { buildPaperText } from "#reading/papers/text/paper-text";
 import { piece, prose } from "#test/support/papers/pieces";
 
 it("finds a page by either of its printed numbers", () => {

@@ -1,15 +1,15 @@
 // Finding, marking and naming the words of a page.
 import { expect, it } from "vitest";
-import { readBody } from "#reading/papers/body";
-import { citedSection } from "#reading/papers/cited-section";
-import { isEverydayUse } from "#reading/papers/everyday-use";
-import { findText } from "#reading/papers/find-text";
-import { baselineDrop, inkBoxes, shadesOf } from "#reading/papers/ink";
-import { shareBefore } from "#reading/papers/letter-places";
-import { dominantTextStyle } from "#reading/papers/lines";
-import { outlineRows } from "#reading/papers/outline-rows";
-import { buildPaperText } from "#reading/papers/paper-text";
-import { PassageFinder } from "#reading/papers/passages";
+import { readBody } from "#reading/papers/structure/body";
+import { citedSection } from "#reading/papers/quotations/cited-section";
+import { isEverydayUse } from "#reading/papers/references/everyday-use";
+import { findText } from "#reading/papers/quotations/find-text";
+import { baselineDrop, inkBoxes, shadesOf } from "#reading/papers/layout/ink";
+import { shareBefore } from "#reading/papers/text/letter-places";
+import { dominantTextStyle } from "#reading/papers/text/lines";
+import { outlineRows } from "#reading/papers/plans/outline-rows";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { inkOn } from "#test/support/papers/inked";
 import { piece, prose, rows, sentence } from "#test/support/papers/pieces";
 

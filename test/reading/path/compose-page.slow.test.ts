@@ -8,7 +8,7 @@ import { chosenNames, listedTopics, type Path, type PathPart } from "#reading/pa
 import { minutesLeft, pathNotStarted } from "#reading/path/progress";
 import { renderPath } from "#reading/path/render-path";
 import { publicSeason, publicSession } from "#reading/publishing/privacy";
-import { groupFile, groupSessions } from "#test/programs/host/group-sessions";
+import { groupFile, groupSessions } from "#test/programs/host/fixtures/group-sessions";
 import { classics, summer, systems } from "../session/shipped-sessions";
 
 function group(titles: readonly string[], role?: string, fields?: string) {

@@ -8,8 +8,8 @@ import { outlineOf } from "#reading/path/outline";
 import { pathNotStarted, type PathProgress } from "#reading/path/progress";
 import { applyProgressChange, progressEntries } from "#reading/path/progress-changes";
 import { questionsToRecall, recallAnswer } from "#reading/path/recall";
-import { MemoryStore } from "#test/programs/host/memory-store";
-import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
+import { MemoryStore } from "#test/programs/host/fixtures/memory-store";
+import { shippedCatalogue } from "#test/programs/host/fixtures/shipped-catalogue";
 
 const [right, wrong] = [0, 1];
 const sceneAsking = (id: string, lab = "paxos"): Scene => ({

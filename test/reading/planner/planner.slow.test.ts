@@ -1,8 +1,8 @@
 // The planner's edits, from a season's files back to its files.
 import { describe, expect, it } from "vitest";
 import { readPastedPapers } from "#reading/importer/pasted-papers";
-import { knownPapers } from "#reading/papers/known-papers";
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { knownPapers } from "#reading/papers/identity/known-papers";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { editPlan, type PlanEdit, withoutRepeats } from "#reading/planner/edit-plan";
 import { emptyPlan } from "#reading/planner/plan";
 import { topicsOf } from "#programs/host/library/topics";
@@ -10,7 +10,7 @@ import { libraryPapers } from "#reading/planner/read-plan";
 import { rebasePlan } from "#reading/planner/rebase-plan";
 import { candidateBooks, describeEdits, findProblem } from "#reading/planner/review-plan";
 import { newSeasonChanges } from "#reading/planner/write-plan";
-import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
+import { shippedCatalogue } from "#test/programs/host/fixtures/shipped-catalogue";
 import {
   applied,
   edited,

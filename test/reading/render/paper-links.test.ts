@@ -5,8 +5,8 @@ import { describePaper } from "#programs/host/library/papers/mentions";
 import { builtInLabs } from "#programs/host/library/simulations/known-labs";
 import { allSessions } from "#programs/host/library/catalogue";
 import { renderMarkdown } from "#reading/render/markdown";
-import { parsePaperLocation } from "#reading/papers/location";
-import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
+import { parsePaperLocation } from "#reading/papers/references/location";
+import { shippedCatalogue } from "#test/programs/host/fixtures/shipped-catalogue";
 import { known } from "../session/known-labs";
 
 const linked = (text: string, defaultPaper: string | undefined = "raft"): readonly string[] => {

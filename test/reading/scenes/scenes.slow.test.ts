@@ -13,7 +13,7 @@ import { publicSeason, publicSession } from "#reading/publishing/privacy";
 import { sceneNearStep } from "#reading/path/guide-scenes";
 import { parseSession } from "#reading/session/parse-session";
 import type { BorrowedGuide, Session } from "#reading/model/session";
-import { groupFile, groupSessions } from "#test/programs/host/group-sessions";
+import { groupFile, groupSessions } from "#test/programs/host/fixtures/group-sessions";
 import { challenge, routeSource, sourceWith, storySource, twoArticlesSource } from "./scene-sources";
 
 function read(source: string) {

@@ -1,5 +1,5 @@
 // The shipped seasons, read from the repository once.
-import { shippedSeason as shipped } from "#test/programs/host/shipped-catalogue";
+import { shippedSeason as shipped } from "#test/programs/host/fixtures/shipped-catalogue";
 
 export const summer = shipped("summer-2021");
 export const classics = shipped("classics");

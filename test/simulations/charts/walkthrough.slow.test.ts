@@ -19,7 +19,7 @@ import {
 } from "#programs/webview/chart/study-state";
 import { conclusionOf, hasWalkthrough, newsIn, walkthroughStop } from "#programs/webview/chart/walkthrough";
 import { savedLabSchema } from "#programs/wire/run";
-import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
+import { shippedCatalogue } from "#test/programs/host/fixtures/shipped-catalogue";
 import { testedStudies } from "../selection";
 
 const isInPalette = ({ id }: { readonly id: string }): boolean => `command.runSimulation.${id}` in titles;

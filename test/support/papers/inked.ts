@@ -1,7 +1,7 @@
 // Pages with text and ink but no PDF. Each piece of text prints as a bar from its ascenders to its baseline.
-import { inkBoxes, inkRows } from "#reading/papers/ink";
-import { fromPdf, type PageBox } from "#reading/papers/page-box";
-import type { TextPiece } from "#reading/papers/text-piece";
+import { inkBoxes, inkRows } from "#reading/papers/layout/ink";
+import { fromPdf, type PageBox } from "#reading/papers/layout/page-box";
+import type { TextPiece } from "#reading/papers/text/text-piece";
 
 export const viewBox = [0, 0, 612, 792] as const;
 

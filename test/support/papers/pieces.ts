@@ -1,5 +1,5 @@
 // Text pieces as pdf.js would extract them, for layouts that need no PDF.
-import type { TextPiece } from "#reading/papers/text-piece";
+import type { TextPiece } from "#reading/papers/text/text-piece";
 
 export const piece = (text: string, x: number, y: number, height = 10, endsLine = true): TextPiece => ({
   text,

@@ -4,7 +4,7 @@ import type { Services } from "#programs/host/commands/services";
 import { fingerprintsOf } from "#programs/host/library/papers/fingerprint";
 import { hashText } from "#reading/hash";
 import { addNotes } from "#reading/notes/notes";
-import { undatedSession } from "#reading/papers/paper-session";
+import { undatedSession } from "#reading/papers/identity/paper-session";
 import { world } from "./vscode";
 import { highlight, home, Machine, pdfSaying, storage, uriOf } from "./window";
 

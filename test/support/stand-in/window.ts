@@ -10,7 +10,7 @@ import type { PaperRequest } from "#programs/wire/paper";
 import type { PaperIdentityMessage } from "#programs/wire/paper-file";
 import { readerHostContract, readerPageContract } from "#programs/wire/reader";
 import { type RpcHandlers, RpcPeer } from "#programs/wire/rpc";
-import { MemoryStore } from "#test/programs/host/memory-store";
+import { MemoryStore } from "#test/programs/host/fixtures/memory-store";
 import { fake } from "./fake";
 import { Disposable, EventEmitter, Uri } from "./basics";
 import { extensionUri, MemoryDisk } from "./memory-disk";

@@ -3,9 +3,9 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { allSessions } from "#programs/host/library/catalogue";
-import { anchorPlan } from "#reading/papers/plan-anchors";
+import { anchorPlan } from "#reading/papers/plans/plan-anchors";
 import { textOf } from "#test/support/papers/read-pdf";
-import { shippedCatalogue } from "#test/programs/host/shipped-catalogue";
+import { shippedCatalogue } from "#test/programs/host/fixtures/shipped-catalogue";
 
 const folder = process.env["PAPERS"];
 const readings = allSessions(shippedCatalogue()).flatMap(({ session }) => session.readings);

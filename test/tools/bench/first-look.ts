@@ -5,8 +5,8 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { getDocument, VerbosityLevel } from "pdfjs-dist/legacy/build/pdf.mjs";
-import { firstLook } from "#reading/papers/first-look";
-import { suggestPlan } from "#reading/papers/suggested-plan";
+import { firstLook } from "#reading/papers/plans/first-look";
+import { suggestPlan } from "#reading/papers/plans/suggested-plan";
 import { textOf } from "#test/support/papers/read-pdf";
 import { slipway } from "#test/support/papers/slipway";
 

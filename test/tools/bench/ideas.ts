@@ -8,8 +8,8 @@ import { sum } from "#base/numbers";
 import { findIdeas } from "#reading/ideas/find-ideas";
 import { placeIdeaCards } from "#reading/ideas/place-ideas";
 import { readIdeas } from "#reading/ideas/read-ideas";
-import { findFloats } from "#reading/papers/floats";
-import { findSections } from "#reading/papers/plan-anchors";
+import { findFloats } from "#reading/papers/structure/floats";
+import { findSections } from "#reading/papers/plans/plan-anchors";
 import { textOf } from "#test/support/papers/read-pdf";
 import { slipway } from "#test/support/papers/slipway";
 

@@ -3,7 +3,7 @@
 import type { Page } from "playwright-core";
 import { knownLabs } from "#programs/host/library/simulations/known-labs";
 import { addNote, addNotes } from "#reading/notes/notes";
-import { draftSessionSource } from "#reading/papers/paper-session";
+import { draftSessionSource } from "#reading/papers/identity/paper-session";
 import { parseSession } from "#reading/session/parse-session";
 import type { Note } from "#programs/wire/reader";
 import { launchBrowser } from "#test/editor/browser";

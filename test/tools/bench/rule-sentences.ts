@@ -2,11 +2,11 @@
 import { readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { statedRules } from "#simulations/descriptions";
-import { knownPapers } from "#reading/papers/known-papers";
-import { lacksTitle } from "#reading/papers/lacks-title";
-import { PassageFinder } from "#reading/papers/passages";
-import { isSamePaper } from "#reading/papers/resolve-paper";
-import { SentenceFinder } from "#reading/papers/sentence-finder";
+import { knownPapers } from "#reading/papers/identity/known-papers";
+import { lacksTitle } from "#reading/papers/identity/lacks-title";
+import { PassageFinder } from "#reading/papers/quotations/passages";
+import { isSamePaper } from "#reading/papers/identity/resolve-paper";
+import { SentenceFinder } from "#reading/papers/quotations/sentence-finder";
 import { textOf } from "#test/support/papers/read-pdf";
 
 async function printSentences(folder: string): Promise<void> {

@@ -1,5 +1,5 @@
 // Presents the figures of shared papers to an assistant. They were drawn when the paper was shared.
-import { canonicalFloatName } from "#reading/papers/reference";
+import { canonicalFloatName } from "#reading/papers/references/reference";
 import type { SharedPaper } from "#programs/wire/shared-paper";
 
 const textOnly =

@@ -1,9 +1,9 @@
 // Presents the text of shared papers to an assistant: an outline, a section or page, and search results.
 import { collapseWhitespace } from "#base/text";
 import { isInSpan, type SourcePaper } from "#reading/guide-check/source-paper";
-import type { Span } from "#reading/papers/quotations";
-import { attachAccents } from "#reading/papers/accents";
-import { parsePaperLocation } from "#reading/papers/location";
+import type { Span } from "#reading/papers/quotations/quotations";
+import { attachAccents } from "#reading/papers/text/accents";
+import { parsePaperLocation } from "#reading/papers/references/location";
 import { PaperTextIndex } from "#reading/search/paper-text-index";
 import type { SharedPaper } from "#programs/wire/shared-paper";
 import { sourceOf } from "../papers/shared-papers";

@@ -3,7 +3,7 @@ import { join } from "node:path";
 import { statedRules } from "#simulations/descriptions";
 import { pathAnchor } from "#reading/model/anchor";
 import type { BorrowedGuide } from "#reading/model/session";
-import { haveSameGuide } from "#reading/papers/resolve-paper";
+import { haveSameGuide } from "#reading/papers/identity/resolve-paper";
 import { readSteps } from "#reading/path/steps";
 import { guideFileName } from "#reading/session/guide-folder";
 import { remarksFolder } from "#reading/session/remarks-file";

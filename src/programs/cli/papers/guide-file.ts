@@ -5,7 +5,7 @@ import { decodeText } from "#reading/decode-text";
 import { checkGuide } from "#reading/guide-check/check-guide";
 import { drawingPathsOf } from "#reading/guide-check/picture-claims";
 import type { SourcePaper } from "#reading/guide-check/source-paper";
-import { isSamePaper } from "#reading/papers/resolve-paper";
+import { isSamePaper } from "#reading/papers/identity/resolve-paper";
 import { mayPublish } from "#reading/publishing/audience";
 import { refuseDoubts } from "#reading/publishing/gate";
 import { doubtsIn } from "#reading/season/gated-files";
@@ -16,9 +16,9 @@ import { readSeason } from "#reading/season/read-season";
 import type { LabRegistry, ParsedSession, Reading, Season } from "#reading/model/session";
 import { isSessionFile } from "#reading/session/session-file";
 import { isInsideFolder } from "#programs/site/files";
-import { createLabRegistry, findUserLabs, shippedLabs } from "#programs/site/read-labs";
-import { readMarkdownFiles } from "#programs/site/read-season-folder";
-import { labFoldersWithGuides } from "#programs/site/guide-folders";
+import { createLabRegistry, findUserLabs, shippedLabs } from "#programs/site/read/read-labs";
+import { readMarkdownFiles } from "#programs/site/read/read-season-folder";
+import { labFoldersWithGuides } from "#programs/site/read/guide-folders";
 import { isSamePath, type SharedPaper } from "#programs/wire/shared-paper";
 
 export interface GuideFile extends ParsedSession {

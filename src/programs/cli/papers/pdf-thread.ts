@@ -2,7 +2,7 @@
 import { readFile } from "node:fs/promises";
 import { runInThisContext } from "node:vm";
 import { parentPort, workerData } from "node:worker_threads";
-import type { PdfTask } from "#programs/site/pdf-content";
+import type { PdfTask } from "#programs/site/attachments/pdf-content";
 import { readPaperContent } from "#programs/wire/paper-content";
 
 /** pdf.js needs this class in order to load, but uses its values only for drawing. */

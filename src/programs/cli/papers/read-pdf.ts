@@ -3,7 +3,7 @@ import { readFileSync, statSync } from "node:fs";
 import { join } from "node:path";
 import { errorMessage } from "#base/errors";
 import type { PaperContent } from "#reading/guide-check/source-paper";
-import { readPdfContent } from "#programs/site/pdf-content";
+import { readPdfContent } from "#programs/site/attachments/pdf-content";
 import { isPdf, maxPaperBytes } from "#programs/wire/paper-file";
 
 export async function readPdf(path: string): Promise<PaperContent> {

@@ -1,6 +1,6 @@
 // `share`: lets assistants read papers, withdraws them, or lists them.
 import { parse, resolve } from "node:path";
-import { identifyPaper } from "#reading/papers/identity";
+import { identifyPaper } from "#reading/papers/identity/identity";
 import { isSamePath } from "#programs/wire/shared-paper";
 import { UsageError } from "../arguments";
 import type { OptionValues } from "../options";

@@ -3,7 +3,7 @@ import * as vscode from "vscode";
 import { errorMessage } from "#base/errors";
 import { newSeasonText } from "#reading/session/season-file";
 import { listFolder } from "../platform/files";
-import { draftSessionSource, uniquePaperId } from "#reading/papers/paper-session";
+import { draftSessionSource, uniquePaperId } from "#reading/papers/identity/paper-session";
 import { pickSessionsFolder } from "../panels/planner/group-folder";
 import { builtInLabs } from "../library/simulations/known-labs";
 import { handOverNotes } from "../notes/hand-over-notes";

@@ -1,6 +1,6 @@
 // Downloads the readings of a season that are not on this computer, and reports on each.
 import * as vscode from "vscode";
-import { mayNeedSubscription } from "#reading/papers/pdf-url";
+import { mayNeedSubscription } from "#reading/papers/identity/pdf-url";
 import { isArticle } from "#reading/model/reading-kind";
 import type { DownloadFailure } from "#programs/wire/paper-file";
 import { describeDownloadError } from "../library/download/download-messages";

@@ -2,7 +2,7 @@
 import { hasMinutes } from "#reading/minutes/minutes-section";
 import { membersOf } from "#reading/meeting/agenda";
 import { startOf } from "#reading/meeting/next-meeting";
-import { chapterOf } from "#reading/papers/chapter";
+import { chapterOf } from "#reading/papers/books/chapter";
 import { guideName } from "#reading/path/guide";
 import { mainReadings } from "#reading/path/steps";
 import { isMeeting } from "#reading/schedule/calendar";

@@ -1,6 +1,6 @@
 // The links that an exported session gives for its readings: the group's copy, and the built-in guide and simulation.
 import type { ReadingLinks } from "#reading/render/printable";
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import type { Reading } from "#reading/model/session";
 import { writePlaceLink } from "#programs/wire/link-text";
 import { seasonPath, sessionPath, simulationPath } from "#programs/wire/site-links";

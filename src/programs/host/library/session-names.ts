@@ -6,7 +6,7 @@ import { builtInLabs } from "./simulations/known-labs";
 import { sourceReadingOf } from "#programs/site/paper-mentions";
 import type { SessionEntry } from "./catalogue";
 import { isListedByTopic } from "./topics";
-import { chapterOf, withChapterFirst } from "#reading/papers/chapter";
+import { chapterOf, withChapterFirst } from "#reading/papers/books/chapter";
 
 /** Returns a name such as "Lamport: Paxos". A reading without a simulation uses its own title. */
 export function readingShortName(reading: Reading, { id, readings }: Session): string {

@@ -6,7 +6,7 @@ import { keywordsOf } from "#simulations/lab-keywords";
 import type { Idea } from "#reading/ideas/idea";
 import { simulationsByTopic } from "#reading/library-topics";
 import { formatPlainCitation } from "#reading/model/citation";
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { outlineOf } from "#reading/path/outline";
 import type { PathProgress } from "#reading/path/progress";
 import type { LibraryCard, Shelf } from "#programs/wire/library";

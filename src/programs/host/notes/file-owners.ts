@@ -2,8 +2,8 @@
 // reconstructed from what the file records, so that its notes can still be shown and edited where they are.
 import { addToGroup, uniqueBy } from "#base/maps";
 import type { RecordedPaper } from "#reading/notes/recorded-papers";
-import { undatedSession } from "#reading/papers/paper-session";
-import { guessNote } from "#reading/papers/resolve-paper";
+import { undatedSession } from "#reading/papers/identity/paper-session";
+import { guessNote } from "#reading/papers/identity/resolve-paper";
 import type { Session } from "#reading/model/session";
 import { standaloneSeasonName } from "../library/built-in-sessions";
 import type { SessionEntry } from "../library/catalogue";

@@ -3,7 +3,7 @@
 import { addToGroup, getOrInsert, memoize, uniqueBy } from "#base/maps";
 import { copyKey, type Note } from "#reading/model/note";
 import { asShown } from "#reading/notes/shared-notes";
-import { isSamePaper } from "#reading/papers/resolve-paper";
+import { isSamePaper } from "#reading/papers/identity/resolve-paper";
 import { pathReadings } from "#reading/path/steps";
 import { standaloneSeasonName } from "../library/built-in-sessions";
 import { allSessions, type Catalogue, type SessionEntry, workspaceFirst } from "../library/catalogue";

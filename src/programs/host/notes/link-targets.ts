@@ -6,7 +6,7 @@ import { matchesWords } from "#base/text";
 import { isSummary } from "#reading/model/note";
 import { formatWikiLink, nameKey, wikiLinksIn } from "#reading/model/personal-links";
 import { citationKey, mainTitle, sourceName } from "#reading/model/citation";
-import { uniquePaperId } from "#reading/papers/paper-session";
+import { uniquePaperId } from "#reading/papers/identity/paper-session";
 import { noteLinkLabel } from "#reading/publishing/note-link-labels";
 import type { Session } from "#reading/model/session";
 import { ignoring } from "#programs/wire/failures";

@@ -4,7 +4,7 @@ import { isOnPaper, isSummary, type NoteAudience } from "#reading/model/note";
 import { isStillListed, notesOnPaper, notesOnPdf, type RecordedPaper } from "#reading/notes/recorded-papers";
 import type { NoteSource } from "#reading/notes/route-change";
 import { isShared, type SharedPaper } from "#reading/notes/shared-notes";
-import { isSamePaper } from "#reading/papers/resolve-paper";
+import { isSamePaper } from "#reading/papers/identity/resolve-paper";
 import { namingIn, sharedPapers } from "#reading/season/session-papers";
 import { mainReadings } from "#reading/path/steps";
 import type { Reading } from "#reading/model/session";

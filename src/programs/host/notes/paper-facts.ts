@@ -1,7 +1,7 @@
 // Looks up what a notes file records about its paper. `plans/file-details.ts` decides which of it a file gets.
 import type * as vscode from "vscode";
 import { formatFileId } from "#reading/notes/file-identity";
-import { isSamePaper } from "#reading/papers/resolve-paper";
+import { isSamePaper } from "#reading/papers/identity/resolve-paper";
 import { ignoring } from "#programs/wire/failures";
 import { standaloneSeasonName } from "../library/built-in-sessions";
 import type { SessionEntry } from "../library/catalogue";

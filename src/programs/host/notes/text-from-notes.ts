@@ -1,6 +1,6 @@
 // Chooses what a new session takes from the reader's notes. Unlike the notes, a session is meant to be passed on.
 import { isSummary, isUnresolved, type Note, placeName } from "#reading/model/note";
-import type { SessionText } from "#reading/papers/paper-session";
+import type { SessionText } from "#reading/papers/identity/paper-session";
 import { publicNotes } from "#reading/publishing/public-notes";
 import { withoutAnswers } from "#reading/model/asked-question";
 

@@ -2,8 +2,8 @@
 // itself, so this opens a temporary webview.
 import * as vscode from "vscode";
 import type { PaperContent } from "#reading/guide-check/source-paper";
-import { fingerprintOfBytes } from "#reading/papers/fingerprint";
-import type { PaperIdentity } from "#reading/papers/identity";
+import { fingerprintOfBytes } from "#reading/papers/identity/fingerprint";
+import type { PaperIdentity } from "#reading/papers/identity/identity";
 import { ignoring } from "#programs/wire/failures";
 import { identifyHostContract, identifyPageContract } from "#programs/wire/identify";
 import type { PaperPages } from "#programs/wire/paper-file";

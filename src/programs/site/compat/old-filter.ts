@@ -9,7 +9,7 @@ import { withEmptyReadings } from "#reading/season/moved-text";
 import { isRemarksFile } from "#reading/session/remarks-file";
 import type { SessionFile } from "#reading/session/session-file";
 import { diffIndices } from "node-diff3";
-import { extentOf, withNested } from "../extent";
+import { extentOf, withNested } from "../check/extent";
 import type { CallTest } from "#reading/publishing/calls";
 import { callTag } from "./private-blocks";
 import { privateFieldLines, privateReadingIds, withoutPrivateParts } from "./private-fields";

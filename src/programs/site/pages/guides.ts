@@ -1,7 +1,7 @@
 // Locates sessions, guides and papers on a website.
 import { topicOfGuide } from "#reading/library-topics";
-import { areInSameBook, bookKey, chapterOf } from "#reading/papers/chapter";
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { areInSameBook, bookKey, chapterOf } from "#reading/papers/books/chapter";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { outlineOf } from "#reading/typesetting";
 import { referencedLabIds } from "#reading/model/referenced-labs";
 import type { Reading, Season, Session } from "#reading/model/session";

@@ -13,11 +13,11 @@ import { callService } from "#reading/publishing/calls";
 import { callOf } from "#reading/publishing/location";
 import type { SiteContent } from "../content";
 import { hasBegun } from "#reading/minutes/public-minutes";
-import { formatSize } from "../season-files";
+import { formatSize } from "../attachments/season-files";
 import { Icon } from "#simulator/views/icon.tsx";
 import { assignedReadings, type Entry, isInstruction, readerUrl } from "./guides";
 import { Avatar, IconLink, inWords, MaybeLink } from "./parts";
-import { chapterLabel, chapterOf } from "#reading/papers/chapter";
+import { chapterLabel, chapterOf } from "#reading/papers/books/chapter";
 import { titleWithBook } from "#reading/session/season-book";
 
 export const startOf = ({ meeting = "" }: Session): number | undefined => parseInstant(meeting) ?? parseDay(meeting);

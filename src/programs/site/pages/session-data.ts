@@ -1,10 +1,10 @@
 // The data that the browser's host needs for a session's page.
 import { hasMinutes, minutesAnchorOf } from "#reading/minutes/minutes-section";
 import { formatPlainCitation } from "#reading/model/citation";
-import { chapterOf } from "#reading/papers/chapter";
+import { chapterOf } from "#reading/papers/books/chapter";
 import { routeFactsOf } from "#programs/migrations/route-facts";
 import { guideName } from "#reading/path/guide";
-import { isSamePaper, paperIdOf, paperKeys } from "#reading/papers/resolve-paper";
+import { isSamePaper, paperIdOf, paperKeys } from "#reading/papers/identity/resolve-paper";
 import type { Remarks } from "#reading/remarks/remark";
 import type { Reading, Session } from "#reading/model/session";
 import { outlineOf, outlineSteps, renderRemarks } from "#reading/typesetting";
@@ -15,7 +15,7 @@ import { sessionPath } from "#programs/wire/site-links";
 import { userLabModules, type SiteContent, type SiteSeason } from "../content";
 import { describeBackground } from "../paper-background";
 import { mentionsOf, rulesStatedIn } from "../paper-mentions";
-import { labsUsedBy } from "../used-library";
+import { labsUsedBy } from "../check/used-library";
 import { otherChapters, paperUrl } from "./guides";
 import { seasonFolders, siteUrls } from "./link-urls";
 import { progressScope, sharedPapers } from "#reading/season/session-papers";

@@ -16,7 +16,7 @@ import { placeInSeason, withNumber, type Session } from "#reading/model/session"
 import { outlineOf, renderPage, renderPageParts } from "#reading/typesetting";
 import { introAnchor, meetingFragment, pathFragment } from "#programs/wire/site-links";
 import { holdsGuides, isLibrary, type SiteContent } from "../content";
-import { withMinutesFirst } from "../minutes";
+import { withMinutesFirst } from "../check/minutes";
 import { Icon } from "#simulator/views/icon.tsx";
 import { Agenda, AGENDA_LENGTH_MAX, topLevelPoints, QuestionForm } from "./agenda";
 import type { SitePage } from "./document";

@@ -2,9 +2,9 @@
 // headings for the chapters that were not found.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import * as z from "zod/mini";
-import type { BookEntry } from "#reading/papers/book-outline";
-import { type Chapter, chapterLabel } from "#reading/papers/chapter";
-import type { EntryIndexes } from "#reading/papers/find-chapter";
+import type { BookEntry } from "#reading/papers/books/book-outline";
+import { type Chapter, chapterLabel } from "#reading/papers/books/chapter";
+import type { EntryIndexes } from "#reading/papers/books/find-chapter";
 import { type Stored, storedValue } from "../platform/stored";
 
 /** "all" stands for the whole file. */

@@ -1,7 +1,7 @@
 // Dark pages are inverted, except for their photographs and figures, whose colours carry meaning.
-import type { PaperFloat } from "#reading/papers/floats";
+import type { PaperFloat } from "#reading/papers/structure/floats";
 import type { PdfBox } from "#reading/model/pdf-box";
-import { piecesInStack, type Stack } from "#reading/papers/stack";
+import { piecesInStack, type Stack } from "#reading/papers/layout/stack";
 import { type PageView, sizeOf, toPageBox } from "./page-view";
 
 /** A rectangle in fractions of the page's size, measured from its upper left corner as displayed. */

@@ -1,7 +1,7 @@
 // Explains a paper's terms and symbols on hover. The first use of each term on a page is underlined.
 import { wordFinder } from "#reading/markdown/word-finder";
 import type { TextSpan } from "#reading/anchors/searchable-text";
-import { isEverydayUse } from "#reading/papers/everyday-use";
+import { isEverydayUse } from "#reading/papers/references/everyday-use";
 import { findSymbols, type PlacedDefinition } from "#reading/remarks/symbols";
 import type { PaperDescription } from "#programs/wire/paper";
 import { htmlElement } from "../platform/html-element";

@@ -2,7 +2,7 @@
 // another font, so the middle of a line may be a letter or two away from the print.
 import { OPS, type PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { getOrInsert } from "#base/maps";
-import type { GlyphWidths } from "#reading/papers/letter-places";
+import type { GlyphWidths } from "#reading/papers/text/letter-places";
 import type { PaintedPage } from "./painter/messages";
 
 type Operations = Awaited<ReturnType<PDFPageProxy["getOperatorList"]>>;

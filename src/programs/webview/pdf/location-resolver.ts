@@ -1,10 +1,10 @@
 // Resolves references such as "§2.3" to positions in the open PDF. Its text is read once, on first use.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
-import type { ChapterExtent } from "#reading/papers/chapter-extent";
-import { findPaperLocation } from "#reading/papers/find-location";
-import { parsePaperLocation, splitQuotation } from "#reading/papers/location";
-import { textAtDestination } from "#reading/papers/bibliography";
-import { quotedLine } from "#reading/papers/quoted-line";
+import type { ChapterExtent } from "#reading/papers/books/chapter-extent";
+import { findPaperLocation } from "#reading/papers/references/find-location";
+import { parsePaperLocation, splitQuotation } from "#reading/papers/references/location";
+import { textAtDestination } from "#reading/papers/structure/bibliography";
+import { quotedLine } from "#reading/papers/quotations/quoted-line";
 import { ignoring } from "#programs/wire/failures";
 import { flattenOutline, type OutlineNode } from "./bookmarks";
 import { type ExtractedText, extractPaperText } from "./extract-text";

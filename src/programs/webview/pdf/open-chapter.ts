@@ -7,8 +7,8 @@ import {
   opensBackMatter,
   printedOutline,
   withPrintedNumbers,
-} from "#reading/papers/book-outline";
-import type { Chapter, NumberRange } from "#reading/papers/chapter";
+} from "#reading/papers/books/book-outline";
+import type { Chapter, NumberRange } from "#reading/papers/books/chapter";
 import {
   type ChapterExtent,
   headingLine,
@@ -16,7 +16,7 @@ import {
   pagesIn,
   type PlacedEntry,
   startsMidPage,
-} from "#reading/papers/chapter-extent";
+} from "#reading/papers/books/chapter-extent";
 import {
   type EntryIndexes,
   findLabelledPages,
@@ -25,10 +25,10 @@ import {
   type OutlineSpan,
   skipsHeading,
   spansBetween,
-} from "#reading/papers/find-chapter";
-import { groupIntoLines, type PaperLine } from "#reading/papers/lines";
-import { printedPageOffset } from "#reading/papers/page-labels";
-import { isSection, rangeEnds } from "#reading/papers/section-ranges";
+} from "#reading/papers/books/find-chapter";
+import { groupIntoLines, type PaperLine } from "#reading/papers/text/lines";
+import { printedPageOffset } from "#reading/papers/structure/page-labels";
+import { isSection, rangeEnds } from "#reading/papers/books/section-ranges";
 import { type BookMemory, bookMemory } from "./book-memory";
 import { type OutlineNode, readOutline } from "./bookmarks";
 import { extractPageText, extractPaperText } from "./extract-text";

@@ -1,8 +1,8 @@
 // Opens a file in stages, so that the first page appears before the slower steps have finished.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
-import { fingerprintOfBytes } from "#reading/papers/fingerprint";
-import { inferPageLabels } from "#reading/papers/page-labels";
-import { PassageFinder } from "#reading/papers/passages";
+import { fingerprintOfBytes } from "#reading/papers/identity/fingerprint";
+import { inferPageLabels } from "#reading/papers/structure/page-labels";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { findDefinedTerms } from "#reading/search/defined-terms";
 import { ignoring } from "#programs/wire/failures";
 import { locateMentions } from "./mention-marks";
@@ -14,7 +14,7 @@ import { findAssumedIdeas } from "./paper-ideas";
 import { openPdf } from "./pdf";
 import { LocationResolver } from "./location-resolver";
 import { extractPaperIdentity, shownSearchablePages, waitUntilIdle } from "./extract-text";
-import { measurePaper } from "#reading/papers/page-geometry";
+import { measurePaper } from "#reading/papers/layout/page-geometry";
 import { readInternalLinks } from "./read-links";
 import { locateRules } from "./rules/located-rules";
 import type { OpenPaper } from "./paper-actions";

@@ -3,7 +3,7 @@
 //
 // For the same reason, no ancestor of a text layer may have a custom property that depends on the layout.
 import { addToGroup, getOrInsert } from "#base/maps";
-import { shareBefore } from "#reading/papers/letter-places";
+import { shareBefore } from "#reading/papers/text/letter-places";
 import { batched } from "../platform/batched";
 import { boxStyle, htmlElement } from "../platform/html-element";
 import { addPainter } from "../platform/paint-highlight";

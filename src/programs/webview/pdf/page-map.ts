@@ -3,8 +3,8 @@
 // place never makes the browser lay out the screen.
 import type { PDFViewer } from "pdfjs-dist/web/pdf_viewer.mjs";
 import type { PdfBox } from "#reading/model/pdf-box";
-import { heightOf, type PageBox, widthOf } from "#reading/papers/page-box";
-import type { PagePoint } from "#reading/papers/page-geometry";
+import { heightOf, type PageBox, widthOf } from "#reading/papers/layout/page-box";
+import type { PagePoint } from "#reading/papers/layout/page-geometry";
 import {
   clampTo,
   cropPage,
@@ -15,7 +15,7 @@ import {
   placeIn,
   type Stack,
   toStack,
-} from "#reading/papers/stack";
+} from "#reading/papers/layout/stack";
 import { type PageView, pixelsPerUnit, sizeOf, toPageBox, toPdfBox } from "./page-view";
 import type { PageStacks } from "./stream/page-stacks";
 

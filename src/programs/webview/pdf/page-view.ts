@@ -1,7 +1,7 @@
 // pdf.js's view of one page, and conversions between PDF coordinates and the page as it is displayed.
 import type { PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { PdfBox } from "#reading/model/pdf-box";
-import type { PageBox } from "#reading/papers/page-box";
+import type { PageBox } from "#reading/papers/layout/page-box";
 import type { Size } from "#simulator/views/draw/geometry";
 
 /** The members used here; pdf.js does not type its page views. */

@@ -1,7 +1,7 @@
 // What the reader can do with an open paper. Moving within it is in paper-navigation.ts.
 import { errorMessage } from "#base/errors";
 import { isSummary } from "#reading/model/note";
-import { canonicalFloatName } from "#reading/papers/reference";
+import { canonicalFloatName } from "#reading/papers/references/reference";
 import type { PaperDescription, PaperMention } from "#programs/wire/paper";
 import type { LabTarget } from "#programs/wire/run";
 import { importWithRetry } from "../platform/import-with-retry";

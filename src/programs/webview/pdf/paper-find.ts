@@ -1,7 +1,7 @@
 // Find in an open paper and in the cards on its pages: marks the matches, and steps through them.
 import { collapseWhitespace } from "#base/text";
 import type { TextSpan } from "#reading/anchors/searchable-text";
-import { findText, hasSymbol } from "#reading/papers/find-text";
+import { findText, hasSymbol } from "#reading/papers/quotations/find-text";
 import { selectedRange } from "../notes/page-text";
 import { paintHighlight } from "../platform/paint-highlight";
 import { phraseRanges } from "./notes/card-text";

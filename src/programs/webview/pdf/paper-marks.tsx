@@ -1,7 +1,7 @@
 // The layer over the pages: the current section, annotated areas, remarks, rules, play buttons, and a guide's mentions.
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import { lineBlocks } from "#reading/papers/plan-anchors";
+import { lineBlocks } from "#reading/papers/plans/plan-anchors";
 import { boxStyle } from "../platform/html-element";
 import { MentionMarks } from "./mention-marks";
 import { AreaMarks } from "./notes/area-marks";

@@ -1,17 +1,17 @@
 // The state of an open paper, and its transitions.
-import type { InternalLink } from "#reading/papers/paper-text";
+import type { InternalLink } from "#reading/papers/text/paper-text";
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { Note } from "#reading/model/note";
 import type { TextSpan } from "#reading/anchors/searchable-text";
 import type { FoundIdea } from "#reading/ideas/find-ideas";
 import type { IdeaCard } from "#reading/ideas/place-ideas";
-import type { DefinedTerm } from "#reading/papers/beside";
-import type { ChapterExtent } from "#reading/papers/chapter-extent";
-import type { PaperGeometry } from "#reading/papers/page-geometry";
-import type { PageLabels } from "#reading/papers/page-labels";
-import type { PassageFinder } from "#reading/papers/passages";
-import type { LineRange } from "#reading/papers/plan-anchors";
-import type { CitedWork } from "#reading/papers/first-look";
+import type { DefinedTerm } from "#reading/papers/references/beside";
+import type { ChapterExtent } from "#reading/papers/books/chapter-extent";
+import type { PaperGeometry } from "#reading/papers/layout/page-geometry";
+import type { PageLabels } from "#reading/papers/structure/page-labels";
+import type { PassageFinder } from "#reading/papers/quotations/passages";
+import type { LineRange } from "#reading/papers/plans/plan-anchors";
+import type { CitedWork } from "#reading/papers/plans/first-look";
 import type { Background, CitedReading } from "#programs/wire/background";
 import type { PaperDescription, PaperInfo } from "#programs/wire/paper";
 import type { PaperViewport } from "#programs/wire/paper-viewport";

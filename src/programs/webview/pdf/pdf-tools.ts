@@ -1,7 +1,7 @@
 // PDF operations for pages other than the viewer. Loaded on demand, because this module contains pdf.js.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { uniqueBy } from "#base/maps";
-import { findFloats } from "#reading/papers/floats";
+import { findFloats } from "#reading/papers/structure/floats";
 import type { PaperContent } from "#reading/guide-check/source-paper";
 import { ignoring } from "#programs/wire/failures";
 import type { FigureImages } from "#programs/wire/figure-images";

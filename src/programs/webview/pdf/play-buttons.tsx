@@ -1,6 +1,6 @@
 // A play button on every figure that a simulation reproduces.
 import type { JSX } from "preact";
-import { canonicalFloatName } from "#reading/papers/reference";
+import { canonicalFloatName } from "#reading/papers/references/reference";
 import { Icon } from "#simulator/views/icon.tsx";
 import { Button } from "../ui/button";
 import type { OpenPaper } from "./paper-actions";

@@ -3,10 +3,10 @@
 import { AnnotationMode, OPS, type PDFDocumentProxy, type PDFPageProxy, Util } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { getOrInsert, memoize } from "#base/maps";
 import type { TextSpan } from "#reading/anchors/searchable-text";
-import { type Bar, matchGlyphs, type PrintedGlyph, type PrintedPage } from "#reading/papers/formulas";
-import { pagesRead } from "#reading/papers/paper-text";
-import type { PassageFinder } from "#reading/papers/passages";
-import { meaningOf, type PdfFont } from "#reading/papers/tex-glyphs";
+import { type Bar, matchGlyphs, type PrintedGlyph, type PrintedPage } from "#reading/papers/formulas/formulas";
+import { pagesRead } from "#reading/papers/text/paper-text";
+import type { PassageFinder } from "#reading/papers/quotations/passages";
+import { meaningOf, type PdfFont } from "#reading/papers/formulas/tex-glyphs";
 import { ignoring } from "#programs/wire/failures";
 import { advanced, afterOperation, identityMatrix, initialCursor, placeAt, type TextCursor } from "./text-cursor";
 

@@ -1,9 +1,9 @@
 // Reads the links with which a PDF leads from one of its places to another.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { getOrInsert } from "#base/maps";
-import { type InternalLink, pagesRead, type PaperText } from "#reading/papers/paper-text";
-import { findEquations } from "#reading/papers/equations";
-import { findStatements } from "#reading/papers/statements";
+import { type InternalLink, pagesRead, type PaperText } from "#reading/papers/text/paper-text";
+import { findEquations } from "#reading/papers/structure/equations";
+import { findStatements } from "#reading/papers/structure/statements";
 import { ignoring } from "#programs/wire/failures";
 import { waitUntilIdle } from "./extract-text";
 import { destinationOf, type PageLocation } from "./location-resolver";

@@ -1,5 +1,5 @@
 // Moves through the pages a screenful at a time, in reading order: down, next column, next page.
-import type { PagePoint } from "#reading/papers/page-geometry";
+import type { PagePoint } from "#reading/papers/layout/page-geometry";
 import type { PageArea } from "./page-map";
 import type { PaperViewer } from "./viewer";
 

@@ -1,7 +1,7 @@
 // The browser selects within one printed line. This extends a double click to the whole of a hyphenated word, and a
 // triple click to the sentence.
 import { expandToWords } from "#reading/anchors/searchable-text";
-import { sentenceAround } from "#reading/papers/sentence-around";
+import { sentenceAround } from "#reading/papers/quotations/sentence-around";
 import { selectedRange } from "../notes/page-text";
 import type { PaperParts } from "./paper-parts";
 

@@ -1,6 +1,6 @@
 // Follows a PDF's text operators (ISO 32000, section 9.4), to tell where each glyph is printed.
 import { OPS, Util } from "pdfjs-dist/legacy/build/pdf.mjs";
-import type { GlyphPlace } from "#reading/papers/formulas";
+import type { GlyphPlace } from "#reading/papers/formulas/formulas";
 
 export interface TextCursor {
   /** The matrix at the start of the line, and the distance from there in its units. */

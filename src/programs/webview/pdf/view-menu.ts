@@ -1,5 +1,5 @@
 // The menu of a paper's size, layout and colours, and of whose notes it shows.
-import { isInRange } from "#reading/papers/plan-anchors";
+import { isInRange } from "#reading/papers/plans/plan-anchors";
 import type { MenuItem } from "../ui/menu";
 import type { SizeMenu } from "../ui/text-tools";
 import { whoseNotesItems } from "./notes/whose-notes";

@@ -3,11 +3,11 @@ import { AnnotationEditorType, AnnotationMode, type PDFDocumentProxy } from "pdf
 // The legacy build of the library brings the polyfills. That of the viewer would only test for them all again.
 import { EventBus, LinkTarget, PDFViewer } from "pdfjs-dist/web/pdf_viewer.mjs";
 import { clamp } from "#base/numbers";
-import type { ChapterExtent } from "#reading/papers/chapter-extent";
-import type { PaperFloat } from "#reading/papers/floats";
-import type { MeasuredPaper } from "#reading/papers/page-content";
-import { measurePaper, type PagePoint } from "#reading/papers/page-geometry";
-import { inferPageLabels } from "#reading/papers/page-labels";
+import type { ChapterExtent } from "#reading/papers/books/chapter-extent";
+import type { PaperFloat } from "#reading/papers/structure/floats";
+import type { MeasuredPaper } from "#reading/papers/layout/page-content";
+import { measurePaper, type PagePoint } from "#reading/papers/layout/page-geometry";
+import { inferPageLabels } from "#reading/papers/structure/page-labels";
 import { type PaperViewport, topOfPage } from "#programs/wire/paper-viewport";
 import { debounce } from "../platform/debounce";
 import { onResolutionChange } from "../platform/resolution";

@@ -1,7 +1,7 @@
 // Finds every mention of a chapter in a text, whatever surrounds it. This is independent of the layouts, so it can
 // both complete and check what they have read.
-import { chapterWordPattern, numberPattern, readRangesAfter } from "#reading/papers/section-ranges";
-import { mergeRanges, type SectionRange, sectionWordPattern } from "#reading/papers/section-ranges";
+import { chapterWordPattern, numberPattern, readRangesAfter } from "#reading/papers/books/section-ranges";
+import { mergeRanges, type SectionRange, sectionWordPattern } from "#reading/papers/books/section-ranges";
 import { stripMarkup } from "../text/plain";
 
 const mentionStart = new RegExp(

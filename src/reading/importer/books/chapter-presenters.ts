@@ -1,6 +1,6 @@
 // Takes the presenters out of titles such as "Chapter 2: Logs – Ada". "Chapter 5 – Types" has the same shape, so one
 // row seldom settles it, and the whole schedule is consulted.
-import { chapterOf } from "#reading/papers/chapter";
+import { chapterOf } from "#reading/papers/books/chapter";
 import { allWordsOccurIn } from "#reading/words";
 import { isAuthorList } from "../citations/author-names";
 import type { SessionBuilder } from "../builders";

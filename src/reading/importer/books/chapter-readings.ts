@@ -1,7 +1,7 @@
 // Makes readings of the chapters in a schedule, whatever its layout, and decides which book they are from. It runs once
 // all the sessions have been read, because a row such as "5: Logs" is a chapter only among others like it.
-import { type Chapter, chapterLabel, chapterOf, isSameBookTitle } from "#reading/papers/chapter";
-import { formatRanges, isSection, rangeEnds, readRanges } from "#reading/papers/section-ranges";
+import { type Chapter, chapterLabel, chapterOf, isSameBookTitle } from "#reading/papers/books/chapter";
+import { formatRanges, isSection, rangeEnds, readRanges } from "#reading/papers/books/section-ranges";
 import type { Book } from "#reading/model/session";
 import { buildCitation } from "../citations/citation";
 import type { PageBuilder, SessionBuilder } from "../builders";
@@ -13,7 +13,7 @@ import { takeLeadingPresenters, takePresenters } from "./chapter-presenters";
 import { isNumberList, namesChapter, startsWithChapter, withChapterWord } from "./chapter-text";
 import { bookInName, findBook } from "./find-book";
 import { isChapterColumn } from "../text/column-names";
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 
 export const assigned = ({ readings }: SessionBuilder): readonly PageReading[] =>
   readings.filter(({ role }) => role !== "related");

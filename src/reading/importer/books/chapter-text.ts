@@ -1,7 +1,7 @@
 // Recognises the ways in which schedules refer to chapters.
 import { type DatedText, findDates, withoutRangeEnd } from "#reading/dates/dated-text";
-import { chapterOf } from "#reading/papers/chapter";
-import { isSection, rangeEnds, readRanges } from "#reading/papers/section-ranges";
+import { chapterOf } from "#reading/papers/books/chapter";
+import { isSection, rangeEnds, readRanges } from "#reading/papers/books/section-ranges";
 import { stripMarkup } from "../text/plain";
 
 export const namesChapter = (text: string): boolean => chapterOf({ title: stripMarkup(text) }) !== undefined;

@@ -2,8 +2,8 @@
 // them, so the chapters in the other are joined to it here. Where the two disagree, the first stands, with a warning.
 import { findNumericDates, parseDateTime, type PartialDate } from "#reading/dates/parse-date-time";
 import { findDates } from "#reading/dates/dated-text";
-import { chapterLabel } from "#reading/papers/chapter";
-import { mergeRanges } from "#reading/papers/section-ranges";
+import { chapterLabel } from "#reading/papers/books/chapter";
+import { mergeRanges } from "#reading/papers/books/section-ranges";
 import type { PageBuilder, SessionBuilder } from "../builders";
 import { asSupplement, chaptersIn, readChapterLines, readChapters } from "./chapter-readings";
 

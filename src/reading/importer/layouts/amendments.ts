@@ -2,7 +2,7 @@
 // spreadsheet's day numbers written as dates.
 import { twoDigits } from "#base/text";
 import { containsOneDate } from "#reading/dates/dated-text";
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { addDays } from "#reading/dates/instant";
 import type { ColumnKind } from "../text/column-names";
 import { escapeLinkTarget, findLinks } from "../text/links";

@@ -1,6 +1,6 @@
 // Reads an iCalendar file (RFC 5545). Each occurrence of an event is a session.
 import { isDayOff } from "#reading/dates/no-meeting";
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { buildCitation } from "../citations/citation";
 import type { PageBuilder } from "../builders";
 import { cleanTitle } from "../text/plain";

@@ -1,5 +1,5 @@
 // Joins the cells that name a chapter, such as "2" under Chapter and "Leader election" under Title, into one reading.
-import { chapterOf } from "#reading/papers/chapter";
+import { chapterOf } from "#reading/papers/books/chapter";
 import { isNumberList, namesChapter, pageRangeIn, withChapterWord } from "../books/chapter-text";
 import { isBookColumn, isChapterColumn, isSectionColumn, isTitleColumn } from "../text/column-names";
 import { findLinks, isCourseMaterialLink, isGenericLabel } from "../text/links";

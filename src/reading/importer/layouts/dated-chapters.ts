@@ -1,6 +1,6 @@
 // The last resort for a book club's page: whatever the markup, a date with a chapter beside it starts a meeting.
 import { findDates, mayBeSectionNumber, withoutRangeEnd } from "#reading/dates/dated-text";
-import { compareNumbers } from "#reading/papers/section-ranges";
+import { compareNumbers } from "#reading/papers/books/section-ranges";
 import { mentionedRanges, mentionsChapter } from "../books/chapter-mentions";
 import { lineLengthMax, startsWithChapter, textAroundDate } from "../books/chapter-text";
 import { stripMarkup, withoutBullet } from "../text/plain";

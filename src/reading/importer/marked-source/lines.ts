@@ -2,7 +2,7 @@
 // contain is marked. The marks are derived from the text and the fields alone, so they hold for every layout.
 import { addToGroup } from "#base/maps";
 import { containsOneDate, findDates } from "#reading/dates/dated-text";
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { mentionsChapter } from "../books/chapter-mentions";
 import { describeDoubts, type GroupPage, type LineReport, type PageTable } from "../page";
 import { describeReadingDoubts } from "../reading-doubts";

@@ -1,6 +1,6 @@
 // Decides which meetings a changed page calls off, or brings back. Their files stay, because notes refer to them.
 import { type FileChange, setField } from "#reading/session/edit-front-matter";
-import { isSamePaper } from "#reading/papers/same-paper";
+import { isSamePaper } from "#reading/papers/identity/same-paper";
 import { slotInZone } from "#reading/planner/read-plan";
 import type { Season, Session } from "#reading/model/session";
 import type { GroupPage } from "../page";

@@ -1,6 +1,6 @@
 // Matches the sessions of a changed page to existing ones, so that each keeps its file, id and notes.
 import { addToGroup } from "#base/maps";
-import { paperName } from "#reading/papers/same-paper";
+import { paperName } from "#reading/papers/identity/same-paper";
 import type { Season, Session } from "#reading/model/session";
 import type { GroupPage, PageSession } from "../page";
 import { normaliseWords } from "#reading/words";

@@ -1,6 +1,6 @@
 // Settles conflicts in the planner's columns. The merge keeps the group's version of a part that both sides changed,
 // but a date, paper or presenter that the page has just changed wins, because the table shows the change before saving.
-import { isSamePaper, startAtSameChapter } from "#reading/papers/same-paper";
+import { isSamePaper, startAtSameChapter } from "#reading/papers/identity/same-paper";
 import type { Sheet } from "#reading/planner/differences";
 import { withColumnsOf } from "#reading/planner/notes";
 import { inDateOrder, type Plan, type PlannedMeeting } from "#reading/planner/plan";

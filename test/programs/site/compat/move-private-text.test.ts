@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { readMinutes } from "#reading/minutes/minutes";
 import { readNotes } from "#reading/notes/notes";
 import { undoMove } from "#programs/site/publishing";
-import { readSeasonFolder } from "#programs/site/read-season-folder";
+import { readSeasonFolder } from "#programs/site/read/read-season-folder";
 import { clubFolder, type Files, reading, registry, season, session } from "../club-folder";
 import { moveLosingNothing, publishable } from "../publishable";
 

@@ -18,7 +18,7 @@ import { DraftStore } from "#programs/wire/drafts/draft-store";
 import type { Note } from "#programs/wire/note";
 import { MemoryFolder, MemoryStorage, settled } from "./memory-storage";
 import { NotesFiles } from "./notes-files";
-import { shippedCatalogue } from "../../host/shipped-catalogue";
+import { shippedCatalogue } from "../../host/fixtures/shipped-catalogue";
 
 const catalogue = shippedCatalogue();
 const entry = allSessions(catalogue)[0]!;

@@ -7,7 +7,7 @@ import { publicNotes } from "#reading/publishing/public-notes";
 import { noNotes, visibleNotes } from "#programs/webview/notes/notes-state";
 import { addNotes, browserNotes } from "#programs/webview/site/browser-notes";
 import type { Note, NoteTarget } from "#programs/wire/note";
-import { shippedCatalogue } from "../../host/shipped-catalogue";
+import { shippedCatalogue } from "../../host/fixtures/shipped-catalogue";
 import { MemoryStorage } from "./memory-storage";
 import { NotesFiles } from "./notes-files";
 

@@ -7,7 +7,7 @@ import type { Lab } from "#simulator/lab-kit/lab";
 import { openTarget } from "#programs/webview/player/state/opening";
 import { seek } from "#programs/webview/player/state/moves";
 import { sentenceAtCursor } from "#programs/webview/player/sentence-at-cursor";
-import { shippedCatalogue } from "../../host/shipped-catalogue";
+import { shippedCatalogue } from "../../host/fixtures/shipped-catalogue";
 
 const described = builtInLabs.filter(({ id }) => id === "paxos");
 const sentences = described.flatMap((lab) =>

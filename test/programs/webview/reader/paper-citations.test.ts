@@ -1,8 +1,8 @@
 // How a note cites its place in a paper, and finds it again in the rendered pages or in another version of the PDF.
 import { describe, expect, it, vi } from "vitest";
 import type { Citation } from "#reading/model/note";
-import { buildPaperText } from "#reading/papers/paper-text";
-import { PassageFinder } from "#reading/papers/passages";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { onPage } from "#programs/webview/notes/note-location";
 import { citedLocation, withCode, withQuotation } from "#programs/webview/pdf/notes/citations";
 import { PaperVersion } from "#programs/webview/pdf/notes/paper-version";

@@ -1,6 +1,6 @@
 // Marking an area, selecting by keyboard, and where the cards and marks of a paper's notes go.
 import { describe, expect, it, vi } from "vitest";
-import { buildPaperText } from "#reading/papers/paper-text";
+import { buildPaperText } from "#reading/papers/text/paper-text";
 import { selectArea } from "#programs/webview/pdf/notes/area-tool";
 import { type InlineCard, placeInline } from "#programs/webview/pdf/notes/inline-cards";
 import { PaperSelection } from "#programs/webview/pdf/notes/paper-selection";

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { expect, it } from "vitest";
 import { allSessions } from "#programs/host/library/catalogue";
 import { projectRoot } from "#test/editor/paths";
-import { shippedCatalogue } from "../../host/shipped-catalogue";
+import { shippedCatalogue } from "../../host/fixtures/shipped-catalogue";
 
 const folder = join(projectRoot, "src/programs/webview/player");
 

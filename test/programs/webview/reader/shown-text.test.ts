@@ -1,7 +1,7 @@
 // The search index takes a paper's text from the viewer that shows it.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { expect, it, vi } from "vitest";
-import { buildPaperText } from "#reading/papers/paper-text";
+import { buildPaperText } from "#reading/papers/text/paper-text";
 import { type ExtractedText, shownSearchablePages } from "#programs/webview/pdf/extract-text";
 
 const documentWith = (info: object) =>

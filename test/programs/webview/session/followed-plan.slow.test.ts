@@ -1,7 +1,7 @@
 // Which section or remark has the pane while the reader scrolls a PDF, and where the PDF goes when the step changes.
 import { useState } from "preact/hooks";
 import { describe, expect, it, onTestFinished, vi } from "vitest";
-import type { PaperLine } from "#reading/papers/lines";
+import type { PaperLine } from "#reading/papers/text/lines";
 import type { PathReading, ReadStep } from "#reading/path/path";
 import type { PaperController } from "#programs/webview/pdf/paper-controller.tsx";
 import type { NumberedRemark } from "#programs/webview/pdf/remarks/shown-remarks";

@@ -9,7 +9,7 @@ import { readReply, type Reply } from "#reading/ask/reply";
 import { readSavedReply, replyMarkdown } from "#reading/ask/saved-reply";
 import { tagsOf } from "#reading/markdown/notes-tags";
 import { turnsIn, withAnswer } from "#reading/model/asked-question";
-import { PassageFinder } from "#reading/papers/passages";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { hasPrivateMarks } from "#reading/publishing/privacy";
 import { locateRemarks } from "#reading/remarks/locate-remarks";
 import { parseRemarks } from "#reading/remarks/parse-remarks";

@@ -1,7 +1,7 @@
 // What the pane beside a paper says of a section, and how long it keeps a picture that the reader has pressed.
 import { expect, it, vi } from "vitest";
 import type { Lab } from "#simulator/lab-kit/lab";
-import type { PaperGeometry } from "#reading/papers/page-geometry";
+import type { PaperGeometry } from "#reading/papers/layout/page-geometry";
 import type { PathReading, ReadStep } from "#reading/path/path";
 import { createStore } from "#programs/webview/platform/store";
 import { titleOf } from "#programs/webview/session/paper/section-run";

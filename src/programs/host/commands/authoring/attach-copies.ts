@@ -7,7 +7,7 @@ import { ignoreFile, mayPublish, membersOnlyFolder } from "#reading/publishing/a
 import { publicSession } from "#reading/publishing/privacy";
 import { isArticle } from "#reading/model/reading-kind";
 import type { Reading, ReadingKind } from "#reading/model/session";
-import { chapterOf } from "#reading/papers/chapter";
+import { chapterOf } from "#reading/papers/books/chapter";
 import { claimUniqueName, slugify } from "#reading/slug";
 import type { SeasonEntry, SessionEntry } from "../../library/catalogue";
 import type { PaperFiles, ReadingFile } from "../../library/papers/paper-files";

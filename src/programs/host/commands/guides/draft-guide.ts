@@ -2,7 +2,7 @@
 import * as vscode from "vscode";
 import { isObject } from "#base/json";
 import { remarkAnchor } from "#reading/model/anchor";
-import { isSamePaper } from "#reading/papers/resolve-paper";
+import { isSamePaper } from "#reading/papers/identity/resolve-paper";
 import { pathReadings } from "#reading/path/steps";
 import { hasArticle } from "#reading/session/guide-folder";
 import type { Reading } from "#reading/model/session";

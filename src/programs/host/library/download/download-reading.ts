@@ -1,8 +1,8 @@
 // Gets a session's reading as a PDF, whether it is a paper or a web article.
 import { lettersAndDigits } from "#base/text";
 import { decodeWebPage } from "#reading/decode-text";
-import { chapterOf } from "#reading/papers/chapter";
-import { areUnrelatedTitles } from "#reading/papers/unrelated-titles";
+import { chapterOf } from "#reading/papers/books/chapter";
+import { areUnrelatedTitles } from "#reading/papers/identity/unrelated-titles";
 import { isArticle } from "#reading/model/reading-kind";
 import type { Reading, Session } from "#reading/model/session";
 import type { Article } from "#programs/wire/article";
@@ -11,7 +11,7 @@ import { downloadArticle, type Typesetter } from "./articles";
 import { downloadPaper, type PaperDownloadOptions, tryInTurn } from "./download";
 import { DoubtfulPageError, DownloadError, type FetchedFile } from "./fetch-file";
 import { articleSourcesIn } from "#reading/articles/article-urls";
-import { pdfUrlsIn } from "#reading/papers/pdf-url";
+import { pdfUrlsIn } from "#reading/papers/identity/pdf-url";
 
 /** A shorter page with a paper's title may only describe the paper. */
 const wholePaperWordsMin = 1000;

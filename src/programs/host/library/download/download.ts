@@ -1,7 +1,7 @@
 // Downloads a paper at the user's request, from the first of its addresses that supplies a whole PDF.
 import { decodeWebPage } from "#reading/decode-text";
-import { citationPdfUrl, framedPdfUrl, onlyPaperLink, parseHtmlPage } from "#reading/papers/landing-page";
-import { mayNeedSubscription, needsBrowser } from "#reading/papers/pdf-url";
+import { citationPdfUrl, framedPdfUrl, onlyPaperLink, parseHtmlPage } from "#reading/papers/identity/landing-page";
+import { mayNeedSubscription, needsBrowser } from "#reading/papers/identity/pdf-url";
 import { isPdf } from "#programs/wire/paper-file";
 import { DownloadError, type DownloadOptions, type FetchedFile, fetchFile } from "./fetch-file";
 import { startVisit, type Visit } from "./visit";

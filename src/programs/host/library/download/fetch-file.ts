@@ -1,7 +1,7 @@
 // Fetches one file, with redirects, cookies, progress, a size limit and an idle timeout.
 import { withoutFragment } from "#base/text";
 import { decodeWebPage } from "#reading/decode-text";
-import { parseHtmlPage, parseRefresh, refreshUrl } from "#reading/papers/landing-page";
+import { parseHtmlPage, parseRefresh, refreshUrl } from "#reading/papers/identity/landing-page";
 import type { ArticleDoubt, ArticleRefusal } from "#programs/wire/article";
 import { isPdf, maxPaperBytes } from "#programs/wire/paper-file";
 import type { Party } from "../../node/network/guarded-fetch";

@@ -3,8 +3,8 @@
 import * as vscode from "vscode";
 import { propertyIn } from "#reading/markdown/front-matter";
 import type { Reading } from "#reading/model/session";
-import { uniquePaperId } from "#reading/papers/paper-session";
-import { guessNote, isSamePaper, paperIdOf } from "#reading/papers/resolve-paper";
+import { uniquePaperId } from "#reading/papers/identity/paper-session";
+import { guessNote, isSamePaper, paperIdOf } from "#reading/papers/identity/resolve-paper";
 import type { SessionEntry } from "../catalogue";
 import type { NoteFolders } from "../note-folders";
 import { isReadByGroup } from "../personal-folder";

@@ -2,8 +2,8 @@
 import { withoutParts } from "#simulator/lab-kit/charts/study-parts";
 import type { LabDescription } from "#simulations/descriptions";
 import { formatPlainCitation } from "#reading/model/citation";
-import { chapterOf } from "#reading/papers/chapter";
-import { guessNote, haveSameGuide } from "#reading/papers/resolve-paper";
+import { chapterOf } from "#reading/papers/books/chapter";
+import { guessNote, haveSameGuide } from "#reading/papers/identity/resolve-paper";
 import { guideName } from "#reading/path/guide";
 import { hasArticle, isGuideFolder, lendersTo } from "#reading/session/guide-folder";
 import type { Reading } from "#reading/model/session";

@@ -1,5 +1,5 @@
 // Recognises the papers in a bibliography.
-import { citesPaper } from "#reading/papers/cited-entry";
+import { citesPaper } from "#reading/papers/references/cited-entry";
 import type { CitedPaper } from "#programs/wire/paper-aids";
 import { builtInLabs } from "../simulations/known-labs";
 import { allSessions } from "../catalogue";

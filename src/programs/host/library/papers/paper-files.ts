@@ -3,7 +3,7 @@
 // do the copies that a remote window makes of PDFs on the user's own computer.
 import * as vscode from "vscode";
 import { memoize } from "#base/maps";
-import { fingerprintOfBytes } from "#reading/papers/fingerprint";
+import { fingerprintOfBytes } from "#reading/papers/identity/fingerprint";
 import { baseName, contains, isWritable, mayExist, statIfExists } from "../../platform/files";
 import { browseFiles, isOnOwnComputer } from "../../platform/own-computer";
 import type { SessionEntry } from "../catalogue";

@@ -1,7 +1,7 @@
 // Decides what an import adds to My papers. Importing the same papers again adds nothing.
 import type * as vscode from "vscode";
 import { normaliseTags, type PaperDetails } from "#reading/notes/paper-index";
-import { uniquePaperId } from "#reading/papers/paper-session";
+import { uniquePaperId } from "#reading/papers/identity/paper-session";
 import { normaliseWords } from "#reading/words";
 import type { ListedPaper } from "./paper-list";
 

@@ -1,7 +1,7 @@
 // Finds the readings that are the same paper. Several sessions may list it, and its PDF may also have been opened on
 // its own. All these readings share their file and their notes.
-import { areInSameBook, chapterOf } from "#reading/papers/chapter";
-import { isSamePaper } from "#reading/papers/resolve-paper";
+import { areInSameBook, chapterOf } from "#reading/papers/books/chapter";
+import { isSamePaper } from "#reading/papers/identity/resolve-paper";
 import type { Reading } from "#reading/model/session";
 import type { SessionEntry } from "../catalogue";
 

@@ -13,9 +13,9 @@ import {
   withIndexField,
   withIndexValues,
 } from "#reading/notes/paper-index";
-import type { PaperIdentity } from "#reading/papers/identity";
-import { guessNote, resolvePaper } from "#reading/papers/resolve-paper";
-import { uniquePaperId, undatedSession } from "#reading/papers/paper-session";
+import type { PaperIdentity } from "#reading/papers/identity/identity";
+import { guessNote, resolvePaper } from "#reading/papers/identity/resolve-paper";
+import { uniquePaperId, undatedSession } from "#reading/papers/identity/paper-session";
 import type { Session } from "#reading/model/session";
 import { ignoring } from "#programs/wire/failures";
 import { isLinkable } from "./paper-files";

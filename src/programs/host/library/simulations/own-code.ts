@@ -1,5 +1,5 @@
 // Decides whether a workspace's simulation may run directly. Any other runs in the sandbox. The terminal program and
-// the publisher have the same rule, in `site/own-code.ts`.
+// the publisher have the same rule, in `site/read/own-code.ts`.
 import * as vscode from "vscode";
 import { uniqueBy } from "#base/maps";
 import { SourceError } from "#simulator/lab-kit/source-error";

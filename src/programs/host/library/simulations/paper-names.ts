@@ -1,6 +1,6 @@
 // The papers that each simulation illustrates, whose titles and nicknames readers look for.
-import { knownPapers } from "#reading/papers/known-papers";
-import { aliases, unlistedPapers } from "#reading/papers/paper-aliases";
+import { knownPapers } from "#reading/papers/identity/known-papers";
+import { aliases, unlistedPapers } from "#reading/papers/identity/paper-aliases";
 
 /** A guide's further reading merely inherits the guide's simulations, unless its alias names others. */
 const simulatedPapers = knownPapers.filter(

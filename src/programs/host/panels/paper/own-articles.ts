@@ -1,7 +1,7 @@
 // Saves an article from a file or from an address that the user has entered, with a temporary page to typeset it.
 import * as vscode from "vscode";
 import type { JoinedReading } from "#reading/articles/article-urls";
-import { directPdfUrl } from "#reading/papers/pdf-url";
+import { directPdfUrl } from "#reading/papers/identity/pdf-url";
 import { downloadArticle, type SavedPage, typesetSavedPages } from "../../library/download/articles";
 import { describeDownloadError, describeSavedPageError } from "../../library/download/download-messages";
 import { editorNetwork } from "../../library/download/editor-network";

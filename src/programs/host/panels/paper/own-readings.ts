@@ -6,7 +6,7 @@ import { lineOfText } from "#reading/anchors/page-words";
 import { blankQuestion, firstAnswerIn, withoutAnswers } from "#reading/model/asked-question";
 import { isSummary, isUnresolved, type Note, readingOfNote } from "#reading/model/note";
 import type { Reading } from "#reading/model/session";
-import { citedAmong } from "#reading/papers/cited-guides";
+import { citedAmong } from "#reading/papers/references/cited-guides";
 import { splitAnswer } from "#reading/path/answer-notes";
 import { outlineSteps } from "#reading/path/outline";
 import { mainReadings } from "#reading/path/steps";

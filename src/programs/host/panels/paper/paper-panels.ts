@@ -3,7 +3,7 @@ import * as vscode from "vscode";
 import { isSummary, type Note } from "#reading/model/note";
 import { pathReadings } from "#reading/path/steps";
 import { isRecording, isText } from "#reading/model/reading-kind";
-import type { PaperIdentity } from "#reading/papers/identity";
+import type { PaperIdentity } from "#reading/papers/identity/identity";
 import { mainReadings } from "#reading/path/steps";
 import { ignoring } from "#programs/wire/failures";
 import type { PaperRequest } from "#programs/wire/paper";

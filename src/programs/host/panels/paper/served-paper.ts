@@ -1,8 +1,8 @@
 // The extension's side of one paper in a page: describes it, follows its file, and downloads it on request.
 import * as vscode from "vscode";
-import { chapterOf } from "#reading/papers/chapter";
-import type { PaperIdentity } from "#reading/papers/identity";
-import { needsBrowser } from "#reading/papers/pdf-url";
+import { chapterOf } from "#reading/papers/books/chapter";
+import type { PaperIdentity } from "#reading/papers/identity/identity";
+import { needsBrowser } from "#reading/papers/identity/pdf-url";
 import type { Reading } from "#reading/model/session";
 import { rulesStatedIn } from "#programs/site/paper-mentions";
 import { ignoring } from "#programs/wire/failures";
@@ -25,7 +25,7 @@ import { fileVersion } from "../../library/papers/read-files";
 import { findReading, otherReadingsOf, type SessionReading } from "../../library/papers/same-paper";
 import { GatheredNotes } from "../../notes/gathered-notes";
 import { userName } from "../../library/note-folders";
-import { areUnrelatedTitles } from "#reading/papers/unrelated-titles";
+import { areUnrelatedTitles } from "#reading/papers/identity/unrelated-titles";
 import { describePaper } from "../../library/papers/mentions";
 import { type DownloadFailure, isPdf, type PaperIdentityMessage } from "#programs/wire/paper-file";
 import { mayExist } from "../../platform/files";

@@ -1,6 +1,6 @@
 // Writes a reader's commentary as a guide folder, which every session on its paper then borrows.
 import * as vscode from "vscode";
-import { uniquePaperId } from "#reading/papers/paper-session";
+import { uniquePaperId } from "#reading/papers/identity/paper-session";
 import { refersTo } from "#reading/path/borrow-guides";
 import { findDoubts } from "#reading/publishing/gate";
 import { publicSession } from "#reading/publishing/privacy";

@@ -3,7 +3,7 @@ import * as vscode from "vscode";
 import { linkedQuotation, linkLabel, quotationWithLink } from "#reading/notes/paper-link";
 import { sourceName } from "#reading/model/citation";
 import { parsePersonalLink } from "#reading/model/personal-links";
-import type { PaperIdentity } from "#reading/papers/identity";
+import type { PaperIdentity } from "#reading/papers/identity/identity";
 import type { readerHostContract } from "#programs/wire/reader";
 import type { RpcHandlers } from "#programs/wire/rpc";
 import { allSessions, type SessionEntry } from "../../library/catalogue";

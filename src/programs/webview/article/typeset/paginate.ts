@@ -1,5 +1,5 @@
 // Cuts an article into pages, each as tall as its content, which the viewer joins again without a seam.
-import { articlePage } from "#reading/papers/article-page";
+import { articlePage } from "#reading/papers/layout/article-page";
 import type { Box } from "./read-boxes";
 
 /** In CSS pixels. A page is taller only if nothing in it can be cut. */

@@ -1,5 +1,5 @@
 // How an article is laid out. Lengths are in CSS pixels, two to a PDF unit.
-import { articlePage } from "#reading/papers/article-page";
+import { articlePage } from "#reading/papers/layout/article-page";
 
 const { textWidth, textSize, codeSize, shown } = articlePage;
 const tabSize = 4;

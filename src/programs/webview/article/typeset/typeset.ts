@@ -1,6 +1,6 @@
 // Typesets articles into a PDF: the browser lays them out, out of sight, and each word is then written where it lies.
 import { PDFDict, PDFDocument, PDFHexString, PDFName } from "pdf-lib";
-import { articlePage } from "#reading/papers/article-page";
+import { articlePage } from "#reading/papers/layout/article-page";
 import { originalKey } from "#reading/articles/marks";
 import type { ArticleNode, ArticleSet } from "#programs/wire/article";
 import { htmlElement } from "../../platform/html-element";

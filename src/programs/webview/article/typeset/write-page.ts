@@ -1,6 +1,6 @@
 // Writes the boxes of one page into the PDF.
 import { type PDFDocument, type PDFPage, type PDFRef } from "pdf-lib";
-import { articlePage } from "#reading/papers/article-page";
+import { articlePage } from "#reading/papers/layout/article-page";
 import { codeTag, headingTag, listingTag } from "#reading/articles/marks";
 import { blankCanvas } from "./canvas";
 import { type ColourGlyphs, glyphBleed } from "./colour-glyphs";

@@ -1,7 +1,7 @@
 // Finds the meeting that a pasted message is for.
 import type { PastedMessage } from "#reading/chat/pasted-messages";
-import { directPdfUrl } from "#reading/papers/pdf-url";
-import { arabicNumber, chapterWordPattern, numberPattern, overlaps } from "#reading/papers/section-ranges";
+import { directPdfUrl } from "#reading/papers/identity/pdf-url";
+import { arabicNumber, chapterWordPattern, numberPattern, overlaps } from "#reading/papers/books/section-ranges";
 import type { AgendaSession } from "#programs/wire/meeting";
 
 type Sessions = readonly AgendaSession[];

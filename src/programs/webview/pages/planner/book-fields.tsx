@@ -1,6 +1,6 @@
 // Asks once which book a season's chapters are from.
 import type { JSX } from "preact";
-import { chapterOf } from "#reading/papers/chapter";
+import { chapterOf } from "#reading/papers/books/chapter";
 import { candidateBooks } from "#reading/planner/review-plan";
 import { Button } from "../../ui/button";
 import type { PlannerProps } from "./actions";

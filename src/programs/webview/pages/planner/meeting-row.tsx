@@ -4,7 +4,7 @@ import { formatCount, upperFirst } from "#base/text";
 import { findPaperId } from "#reading/importer/citations/identifiers";
 import { doubtAboutReading } from "#reading/importer/reading-doubts";
 import { lacksTitle, readTypedDate, readTypedPaper } from "#reading/importer/typed-cells";
-import { resolvePaper } from "#reading/papers/resolve-paper";
+import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { meetingOn } from "#reading/planner/edit-plan";
 import { attachmentOf, findGuide, findMeeting, isOpen, meetingsAt, plannedMeetings } from "#reading/planner/plan";
 import { candidateBooks, formatDay, formatRowDay } from "#reading/planner/review-plan";
@@ -15,7 +15,7 @@ import type { PlannerProps } from "./actions";
 import { Cell, ParsedCell } from "./cell";
 import { type MeetingProps, RowNotes } from "./notes";
 import { isDayFirst } from "./state";
-import { chapterLabel, chapterOf } from "#reading/papers/chapter";
+import { chapterLabel, chapterOf } from "#reading/papers/books/chapter";
 import { readingNoun } from "#reading/session/reading-noun";
 import { refersToBook } from "#reading/session/season-book";
 

@@ -1,8 +1,8 @@
 // Converts notes to PDF annotations: highlights for passages, rectangles for areas and sticky notes for the rest.
 // Other viewers cannot warn, so a note whose words or picture this PDF lacks marks nothing and becomes a sticky note.
-import { followPassage } from "#reading/papers/follow-passage";
+import { followPassage } from "#reading/papers/quotations/follow-passage";
 import type { PdfBox } from "#reading/model/pdf-box";
-import type { PassageFinder, PieceSpan } from "#reading/papers/passages";
+import type { PassageFinder, PieceSpan } from "#reading/papers/quotations/passages";
 import { noteKindLabels } from "../../notes/note-kinds";
 import { areaAt, doubtAt, type LocatedNote, pageAt, quoteAt } from "../../notes/note-location";
 import { markupOf, type NoteRecord, quotedLead } from "./note-records";

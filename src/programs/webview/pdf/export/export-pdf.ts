@@ -1,6 +1,6 @@
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { Note } from "#reading/model/note";
-import type { PassageFinder } from "#reading/papers/passages";
+import type { PassageFinder } from "#reading/papers/quotations/passages";
 import type { Public } from "#reading/publishing/privacy";
 import type { LocatedNote } from "../../notes/note-location";
 import { importWithRetry } from "../../platform/import-with-retry";

@@ -1,7 +1,7 @@
 // The image of the page area that a note refers to. It lets the notes file be read without the paper, and shows whether
 // another version of the paper has the same picture.
 import { type Citation, citedQuote } from "#reading/model/note";
-import type { Pixels } from "#reading/papers/compare-pictures";
+import type { Pixels } from "#reading/papers/layout/compare-pictures";
 import { ignoring } from "#programs/wire/failures";
 import { htmlElement } from "../../platform/html-element";
 import { lastingContext } from "../../platform/lasting-context";

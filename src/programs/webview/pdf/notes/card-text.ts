@@ -1,6 +1,6 @@
 // Finds a phrase in the text of a note, as its card shows it.
 import { memoize } from "#base/maps";
-import { findInPlainText } from "#reading/papers/find-text";
+import { findInPlainText } from "#reading/papers/quotations/find-text";
 import type { Note } from "#programs/wire/note";
 import { htmlElement } from "../../platform/html-element";
 

@@ -4,7 +4,7 @@ import { type Citation, citedQuote } from "#reading/model/note";
 import { areaAt, type NoteLocation, onPage, pageAt } from "../../notes/note-location";
 import { headingAbove } from "#reading/articles/heading-places";
 import type { TextSpan } from "#reading/anchors/searchable-text";
-import type { PaperText } from "#reading/papers/paper-text";
+import type { PaperText } from "#reading/papers/text/paper-text";
 
 /** `page` is the 1-based page that the citation names. */
 export const citedLocation = (citation: Citation, page: number): NoteLocation =>

@@ -1,9 +1,9 @@
 // The annotations that are stored in the PDF. pdf.js displays them; this reads them for import as notes.
-import type { NumberRange } from "#reading/papers/chapter";
+import type { NumberRange } from "#reading/papers/books/chapter";
 import { PDFDateString, type PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { isObject } from "#base/json";
 import type { HighlightColour } from "#reading/model/note";
-import { normalizeGlyphs } from "#reading/papers/text-piece";
+import { normalizeGlyphs } from "#reading/papers/text/text-piece";
 import { ignoring } from "#programs/wire/failures";
 import { type NoteRecord, parseRecords, positionOf, quotedLead, recordsKey, withMarkup } from "../export/note-records";
 import { waitUntilIdle } from "../extract-text";

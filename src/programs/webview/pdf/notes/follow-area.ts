@@ -1,10 +1,10 @@
 // Finds an annotated area or page in a PDF that may be another version of its paper. An area counts as kept only where
 // the page shows the picture that was saved with its note.
 import type { Citation } from "#reading/model/note";
-import { estimateOffset, isSamePicture, type Pixels } from "#reading/papers/compare-pictures";
+import { estimateOffset, isSamePicture, type Pixels } from "#reading/papers/layout/compare-pictures";
 import type { PdfBox } from "#reading/model/pdf-box";
-import { findLandmark, shiftBox } from "#reading/papers/landmarks";
-import type { PaperLine } from "#reading/papers/lines";
+import { findLandmark, shiftBox } from "#reading/papers/quotations/landmarks";
+import type { PaperLine } from "#reading/papers/text/lines";
 
 /** Without an area, it is the whole page. */
 interface Place {

@@ -1,8 +1,8 @@
 // In one column, puts each note's card into a gap under its paragraph. The cards scroll with the pages, but are not
 // inside them: pdf.js empties a page that is out of view, and a selection of the paper's text must not include a note.
 import { addToGroup } from "#base/maps";
-import type { LineAbove } from "#reading/papers/gaps";
-import type { PagePoint } from "#reading/papers/page-geometry";
+import type { LineAbove } from "#reading/papers/layout/gaps";
+import type { PagePoint } from "#reading/papers/layout/page-geometry";
 import type { WantedGap } from "../stream/page-stacks";
 import type { PaperViewer } from "../viewer";
 

@@ -1,7 +1,7 @@
 // Positions note cards: under their paragraph in one column, and otherwise in the margin, level with their passage.
 // Where there is no room, a pin marks the note.
 import type { TextSpan } from "#reading/anchors/searchable-text";
-import { type LineAbove, lineAboveAreaNote, lineAboveNote } from "#reading/papers/gaps";
+import { type LineAbove, lineAboveAreaNote, lineAboveNote } from "#reading/papers/layout/gaps";
 import { areaAt, doubtAt, type NoteLocation, pageAt } from "../../notes/note-location";
 import { createNoteSlot, type NotePosition, NoteSlots } from "../../notes/note-slots";
 import type { PaperViewer } from "../viewer";

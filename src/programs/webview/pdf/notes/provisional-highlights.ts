@@ -1,8 +1,8 @@
 // Paints notes on a rendered page from that page's text alone, until the text of the whole paper has been read.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
-import { headerFooterNumbers } from "#reading/papers/page-labels";
-import { buildPaperText } from "#reading/papers/paper-text";
-import { PassageFinder } from "#reading/papers/passages";
+import { headerFooterNumbers } from "#reading/papers/structure/page-labels";
+import { buildPaperText } from "#reading/papers/text/paper-text";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { ignoring } from "#programs/wire/failures";
 import type { Note } from "#programs/wire/reader";
 import { type NoteStyle, noteStyles, setHighlights, stylesOf } from "../../notes/note-highlights";

@@ -1,7 +1,7 @@
 // Copies the user's selection in the paper.
 import { textWithListings } from "#reading/articles/listing-text";
-import { joinLines } from "#reading/papers/lines";
-import { normalizeGlyphs } from "#reading/papers/text-piece";
+import { joinLines } from "#reading/papers/text/lines";
+import { normalizeGlyphs } from "#reading/papers/text/text-piece";
 import { selectedRange } from "../../notes/page-text";
 import type { TextLayerMap } from "./text-layer-map";
 

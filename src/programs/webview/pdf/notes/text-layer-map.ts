@@ -2,9 +2,9 @@
 import { getOrInsert } from "#base/maps";
 import { type SearchableText, type TextSpan, expandToWords } from "#reading/anchors/searchable-text";
 import type { Quote } from "#reading/model/note";
-import { findUnchanged, type FollowedPassage, followPassage } from "#reading/papers/follow-passage";
-import type { CharacterPosition } from "#reading/papers/paper-text";
-import type { PassageFinder, PieceSpan } from "#reading/papers/passages";
+import { findUnchanged, type FollowedPassage, followPassage } from "#reading/papers/quotations/follow-passage";
+import type { CharacterPosition } from "#reading/papers/text/paper-text";
+import type { PassageFinder, PieceSpan } from "#reading/papers/quotations/passages";
 import type { Passage } from "../../notes/note-location";
 import type { PassageText } from "../../notes/note-slots";
 import { trimSpan } from "../../notes/page-text";

@@ -1,8 +1,8 @@
 // What a page and the painter in its PDF worker say to each other. pdf.js ignores these messages, which name no target.
 import type { PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
-import type { InkCounts } from "#reading/papers/ink";
-import type { GlyphWidths } from "#reading/papers/letter-places";
-import type { PageBox } from "#reading/papers/page-box";
+import type { InkCounts } from "#reading/papers/layout/ink";
+import type { GlyphWidths } from "#reading/papers/text/letter-places";
+import type { PageBox } from "#reading/papers/layout/page-box";
 
 /** Only Chromium's workers are known to draw a paper's fonts correctly. The terminal's thread draws nothing. */
 export const canPaint = typeof OffscreenCanvas === "function" && navigator.userAgent.includes("Chrome/");

@@ -1,6 +1,6 @@
 // Runs in the PDF worker. Draws pages and reads their ink, so that the page's thread only shows finished bitmaps.
 import type { PDFDocumentProxy, RenderTask } from "pdfjs-dist/legacy/build/pdf.mjs";
-import { inkBoxes, inkCounts, shadesOf } from "#reading/papers/ink";
+import { inkBoxes, inkCounts, shadesOf } from "#reading/papers/layout/ink";
 import type { PainterAnswer, PainterRequest, PaintJob } from "./messages";
 import { shareDocument } from "./shared-document";
 

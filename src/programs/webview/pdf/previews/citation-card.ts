@@ -1,7 +1,7 @@
 // The content of a citation's card: each entry as printed, with the ways to reach the cited paper.
-import type { Bibliography } from "#reading/papers/bibliography";
-import { linkOfEntry } from "#reading/papers/cited-entry";
-import type { PdfLink } from "#reading/papers/paper-text";
+import type { Bibliography } from "#reading/papers/structure/bibliography";
+import { linkOfEntry } from "#reading/papers/references/cited-entry";
+import type { PdfLink } from "#reading/papers/text/paper-text";
 import { htmlElement, quietButton } from "../../platform/html-element";
 import type { ReaderHost } from "../../platform/connection";
 import { announceFailure } from "../../ui/status";

@@ -1,13 +1,13 @@
 // Renders a figure, a table or any area on a canvas of its own.
 import type { PDFDocumentProxy, PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { sum } from "#base/numbers";
-import { type Crop, cropFloat } from "#reading/papers/crop";
-import { type Excerpt, isExcerpt } from "#reading/papers/excerpt";
-import type { PaperFloat } from "#reading/papers/floats";
+import { type Crop, cropFloat } from "#reading/papers/layout/crop";
+import { type Excerpt, isExcerpt } from "#reading/papers/structure/excerpt";
+import type { PaperFloat } from "#reading/papers/structure/floats";
 import type { PdfBox } from "#reading/model/pdf-box";
-import { joinLines } from "#reading/papers/lines";
-import { heightOf, type PageBox, widthOf } from "#reading/papers/page-box";
-import { cropArea, type PrintedArea } from "#reading/papers/printed-area";
+import { joinLines } from "#reading/papers/text/lines";
+import { heightOf, type PageBox, widthOf } from "#reading/papers/layout/page-box";
+import { cropArea, type PrintedArea } from "#reading/papers/formulas/printed-area";
 import { htmlElement } from "../../platform/html-element";
 import { lastingContext } from "../../platform/lasting-context";
 import { inkOf } from "../stream/read-ink";

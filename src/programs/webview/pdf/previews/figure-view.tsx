@@ -2,7 +2,7 @@
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { JSX } from "preact";
 import { useEffect, useRef } from "preact/hooks";
-import type { PaperFloat } from "#reading/papers/floats";
+import type { PaperFloat } from "#reading/papers/structure/floats";
 import { htmlElement } from "../../platform/html-element";
 import { lastingContext } from "../../platform/lasting-context";
 import { loadOnce } from "../../platform/load-once";

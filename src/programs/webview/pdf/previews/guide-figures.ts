@@ -1,6 +1,6 @@
 // Previews of the paper's figures and tables for the links in a guide. Uses a local copy only; nothing is downloaded.
 import { errorMessage } from "#base/errors";
-import { canonicalFloatName } from "#reading/papers/reference";
+import { canonicalFloatName } from "#reading/papers/references/reference";
 import { htmlElement } from "../../platform/html-element";
 import type { PaperFigures } from "./paper-figures";
 import { figurePreview, pinFigure } from "./pinned-figure";

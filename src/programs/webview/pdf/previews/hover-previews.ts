@@ -1,7 +1,7 @@
 // Previews the figure, table, section or bibliography entry that the text under the pointer refers to. References are
 // recognised in the text itself; an embedded link is used where that fails, and when the link has the focus.
-import type { FigureMention } from "#reading/papers/mentions";
-import type { CrossReference } from "#reading/papers/reference";
+import type { FigureMention } from "#reading/papers/references/mentions";
+import type { CrossReference } from "#reading/papers/references/reference";
 import { htmlElement } from "../../platform/html-element";
 import { HoverPopover } from "../../ui/hover-popover";
 import { anchorAt } from "../../ui/popover";

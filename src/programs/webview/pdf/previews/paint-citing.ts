@@ -1,6 +1,6 @@
 // Marks the words that cite a figure, more strongly if the pane shows it, and the sentence that an answer cites.
 import type { TextSpan } from "#reading/anchors/searchable-text";
-import { findMentions } from "#reading/papers/mentions";
+import { findMentions } from "#reading/papers/references/mentions";
 import { paintHighlight } from "../../platform/paint-highlight";
 import type { PaperState } from "../paper-state";
 

@@ -1,16 +1,16 @@
 // Supplies the previews in a paper. It shows figures in the pane or, without one, in a card and a dock.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
-import type { ShownFigure } from "#reading/papers/beside";
-import { bibliographiesFor, findBibliographies } from "#reading/papers/bibliography";
-import { linkInEntry } from "#reading/papers/cited-entry";
-import { isExcerpt } from "#reading/papers/excerpt";
-import { landedOn } from "#reading/papers/excerpt-references";
-import { firstLook } from "#reading/papers/first-look";
-import { headingIn } from "#reading/papers/headings";
-import { joinLines } from "#reading/papers/lines";
-import { type CitedItem, type FigureMention, findMentions, itemNamed } from "#reading/papers/mentions";
-import type { InternalLink } from "#reading/papers/paper-text";
-import { canonicalFloatName, crossReferenceAt } from "#reading/papers/reference";
+import type { ShownFigure } from "#reading/papers/references/beside";
+import { bibliographiesFor, findBibliographies } from "#reading/papers/structure/bibliography";
+import { linkInEntry } from "#reading/papers/references/cited-entry";
+import { isExcerpt } from "#reading/papers/structure/excerpt";
+import { landedOn } from "#reading/papers/references/excerpt-references";
+import { firstLook } from "#reading/papers/plans/first-look";
+import { headingIn } from "#reading/papers/structure/headings";
+import { joinLines } from "#reading/papers/text/lines";
+import { type CitedItem, type FigureMention, findMentions, itemNamed } from "#reading/papers/references/mentions";
+import type { InternalLink } from "#reading/papers/text/paper-text";
+import { canonicalFloatName, crossReferenceAt } from "#reading/papers/references/reference";
 import { htmlElement } from "../../platform/html-element";
 import type { TextLayerMap } from "../notes/text-layer-map";
 import type { LocationResolver } from "../location-resolver";

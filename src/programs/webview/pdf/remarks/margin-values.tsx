@@ -1,7 +1,7 @@
 // The values of the remarks' pictures, each beside its line. Those of a remark that has closed stay, in a quieter ink.
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { PaperLine } from "#reading/papers/lines";
+import type { PaperLine } from "#reading/papers/text/lines";
 import type { Watches } from "#simulator/views/diagram/board/contract";
 import { useStore } from "../../platform/store";
 import type { PageMap } from "../page-map";

@@ -1,7 +1,7 @@
 // Measures a range of lines on the pages. Lengths are in pixels, relative to the scrolled content.
 import { getOrInsert, memoize } from "#base/maps";
-import type { PaperLine } from "#reading/papers/lines";
-import { lineBlocks, type LineRange } from "#reading/papers/plan-anchors";
+import type { PaperLine } from "#reading/papers/text/lines";
+import { lineBlocks, type LineRange } from "#reading/papers/plans/plan-anchors";
 import type { Extent } from "../../follow/layout";
 import type { PageMap } from "../page-map";
 

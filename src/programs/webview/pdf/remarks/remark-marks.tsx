@@ -1,7 +1,7 @@
 // The marks of remarks in a paper's margin: a numbered bar beside each passage, and the values of its picture.
 import { Fragment, type JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import type { PaperLine } from "#reading/papers/lines";
+import type { PaperLine } from "#reading/papers/text/lines";
 import type { PaperParts } from "../paper-parts";
 import { MarginValues } from "./margin-values";
 import { passageBoxes } from "./passage-boxes";

@@ -1,5 +1,5 @@
 // Finds the remark to which a rule's switch gives the pane.
-import { isInRange } from "#reading/papers/plan-anchors";
+import { isInRange } from "#reading/papers/plans/plan-anchors";
 import type { PaperState } from "../paper-state";
 import type { NumberedRemark } from "./shown-remarks";
 

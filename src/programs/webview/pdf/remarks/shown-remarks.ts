@@ -1,5 +1,5 @@
 // The remarks on an open paper, as its pages need them.
-import type { LineRange } from "#reading/papers/plan-anchors";
+import type { LineRange } from "#reading/papers/plans/plan-anchors";
 import type { LocatedRemark } from "#reading/remarks/locate-remarks";
 import type { RemarkPacing } from "./remark-pacing";
 

@@ -1,8 +1,8 @@
 // The rules of a paper's simulations, placed in the reader's copy.
 import type { TextSpan } from "#reading/anchors/searchable-text";
-import { lacksTitle } from "#reading/papers/lacks-title";
-import type { PassageFinder } from "#reading/papers/passages";
-import { type FoundSentence, SentenceFinder } from "#reading/papers/sentence-finder";
+import { lacksTitle } from "#reading/papers/identity/lacks-title";
+import type { PassageFinder } from "#reading/papers/quotations/passages";
+import { type FoundSentence, SentenceFinder } from "#reading/papers/quotations/sentence-finder";
 import type { PaperDescription, PaperRule } from "#programs/wire/paper";
 import type { RulesInPlay } from "../../player/rules-in-play";
 import type { TextLayerMap } from "../notes/text-layer-map";

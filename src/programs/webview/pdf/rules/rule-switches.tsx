@@ -1,7 +1,7 @@
 // A switch in the page's gutter for each sentence that states a rule of a simulation.
 import { Fragment, type JSX } from "preact";
 import { useMemo } from "preact/hooks";
-import type { PaperLine } from "#reading/papers/lines";
+import type { PaperLine } from "#reading/papers/text/lines";
 import type { PageMap } from "../page-map";
 import type { OpenPaper } from "../paper-actions";
 import { currentRules } from "../paper-state";

@@ -2,7 +2,7 @@
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { JSX } from "preact";
 import { useRef, useState } from "preact/hooks";
-import type { PageLabels } from "#reading/papers/page-labels";
+import type { PageLabels } from "#reading/papers/structure/page-labels";
 import { Popover } from "../../ui/popover";
 import { useLoaded } from "../../ui/use-loaded";
 import type { PageArea } from "../page-map";

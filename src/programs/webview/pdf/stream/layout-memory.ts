@@ -2,7 +2,7 @@
 // and without this its pages would be cropped, cut and opened for notes only afterwards, under the reader's eyes.
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import * as z from "zod/mini";
-import type { NumberRange } from "#reading/papers/chapter";
+import type { NumberRange } from "#reading/papers/books/chapter";
 import { storedValue } from "../../platform/stored";
 
 const number = z.number();

@@ -1,10 +1,10 @@
 // A button on each of an article's listings that is too wide for the column. It shows the code as real text.
 import type { JSX } from "preact";
 import { useEffect, useMemo, useRef } from "preact/hooks";
-import { articlePage } from "#reading/papers/article-page";
+import { articlePage } from "#reading/papers/layout/article-page";
 import { textWithListings } from "#reading/articles/listing-text";
 import { crampedListings, type Listing } from "#reading/articles/listings";
-import type { PassageFinder } from "#reading/papers/passages";
+import type { PassageFinder } from "#reading/papers/quotations/passages";
 import { Button } from "../../ui/button";
 import { ColouredCode } from "../../ui/code/coloured-code";
 import { copyText } from "../../ui/status";

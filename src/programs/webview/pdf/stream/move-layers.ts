@@ -1,8 +1,8 @@
 // Moves a page's text and annotations to where its stack shows their ink. The text is grouped into strips, each of
 // which moves by one transform, so that neither a growing note nor a zoom lays out any words.
 import { memoize } from "#base/maps";
-import { gapBetween, type PageBox, pointBox } from "#reading/papers/page-box";
-import { partAt, placeIn, type Stack } from "#reading/papers/stack";
+import { gapBetween, type PageBox, pointBox } from "#reading/papers/layout/page-box";
+import { partAt, placeIn, type Stack } from "#reading/papers/layout/stack";
 import type { Size } from "#simulator/views/draw/geometry";
 import { htmlElement } from "../../platform/html-element";
 import { type PageView, pixelsPerUnit, sizeOf } from "../page-view";

@@ -2,17 +2,17 @@
 // remembered from the last visit, or estimated from the paper's text.
 import { getOrInsert } from "#base/maps";
 import type { PdfBox } from "#reading/model/pdf-box";
-import { articleSlice } from "#reading/papers/article-page";
-import { cutUnder } from "#reading/papers/gaps";
-import { baselineDrop, type InkRows } from "#reading/papers/ink";
-import { isScanned } from "#reading/papers/page-layout";
-import { boundsOf, grow, type PageBox } from "#reading/papers/page-box";
-import { type MeasuredPaper, pageContent } from "#reading/papers/page-content";
-import type { PaperGeometry } from "#reading/papers/page-geometry";
-import { pagesRead, type PaperText } from "#reading/papers/paper-text";
-import { placeInserts } from "#reading/papers/flow";
-import { type Slice, slicePage } from "#reading/papers/slices";
-import { cropPage, partAt, type Stack, stackSlices, withGaps } from "#reading/papers/stack";
+import { articleSlice } from "#reading/papers/layout/article-page";
+import { cutUnder } from "#reading/papers/layout/gaps";
+import { baselineDrop, type InkRows } from "#reading/papers/layout/ink";
+import { isScanned } from "#reading/papers/layout/page-layout";
+import { boundsOf, grow, type PageBox } from "#reading/papers/layout/page-box";
+import { type MeasuredPaper, pageContent } from "#reading/papers/layout/page-content";
+import type { PaperGeometry } from "#reading/papers/layout/page-geometry";
+import { pagesRead, type PaperText } from "#reading/papers/text/paper-text";
+import { placeInserts } from "#reading/papers/layout/flow";
+import { type Slice, slicePage } from "#reading/papers/layout/slices";
+import { cropPage, partAt, type Stack, stackSlices, withGaps } from "#reading/papers/layout/stack";
 import { type PageView, pixelsPerUnit, sizeOf, toPageBox } from "../page-view";
 import { ignoring } from "#programs/wire/failures";
 import type { RememberedPage } from "./layout-memory";

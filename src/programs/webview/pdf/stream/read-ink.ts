@@ -1,8 +1,8 @@
 // Finds out where a page has ink: from the viewer's own rendering if there is one, or else from a small one.
 import type { PDFPageProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import { memoize } from "#base/maps";
-import { inkBoxes, type InkRows, inkRows, rowsOf, shadesOf } from "#reading/papers/ink";
-import { fromPdf, type PageBox } from "#reading/papers/page-box";
+import { inkBoxes, type InkRows, inkRows, rowsOf, shadesOf } from "#reading/papers/layout/ink";
+import { fromPdf, type PageBox } from "#reading/papers/layout/page-box";
 import { ignoring } from "#programs/wire/failures";
 import { htmlElement } from "../../platform/html-element";
 import { loadOnce } from "../../platform/load-once";

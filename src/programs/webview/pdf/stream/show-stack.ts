@@ -1,6 +1,6 @@
 // Makes one of pdf.js's page elements show a stack: sets its size, and copies its pixels into slices.
-import { pointBox, widthOf } from "#reading/papers/page-box";
-import { placeIn, type Stack, type StackPart, stripsOf } from "#reading/papers/stack";
+import { pointBox, widthOf } from "#reading/papers/layout/page-box";
+import { placeIn, type Stack, type StackPart, stripsOf } from "#reading/papers/layout/stack";
 import { htmlElement } from "../../platform/html-element";
 import { lastingContext } from "../../platform/lasting-context";
 import { isRendered, type PageView, pixelsPerUnit } from "../page-view";

@@ -1,6 +1,6 @@
 // Chooses between one column and whole pages.
 import * as z from "zod/mini";
-import type { PaperGeometry } from "#reading/papers/page-geometry";
+import type { PaperGeometry } from "#reading/papers/layout/page-geometry";
 import { storedValue } from "../../platform/stored";
 import { earlierStreamChoice } from "../compat/stream-choice";
 

@@ -6,7 +6,7 @@ import { knownFaults, proposalsIn, type Repair, repairsIn } from "#simulator/lab
 import { type Game, isInvented, keptRemedy } from "#simulator/lab-kit/invent/game";
 import type { AttackSearch } from "#simulator/lab-kit/invent/search-attack";
 import type { Lab } from "#simulator/lab-kit/lab";
-import { withQuotation } from "#reading/papers/location";
+import { withQuotation } from "#reading/papers/references/location";
 import { Icon } from "#simulator/views/icon.tsx";
 import { applyVocabulary, type Presenter } from "#simulator/views/presenter";
 import { storedInvention } from "../../platform/wins";

@@ -1,6 +1,6 @@
 // Renders the player's headline as its caption.
 import type { ComponentChildren, JSX } from "preact";
-import { parsePaperLocation } from "#reading/papers/location";
+import { parsePaperLocation } from "#reading/papers/references/location";
 import { PhraseView, type RenderContext } from "#simulator/views/phrase-view.tsx";
 import { applyVocabulary, formatPhrase } from "#simulator/views/presenter";
 import { StatusIcon } from "#simulator/views/properties-view.tsx";

@@ -9,10 +9,10 @@ import { type LocatedRemark, locateRemarks } from "#reading/remarks/locate-remar
 import type { Remarks } from "#reading/remarks/remark";
 import type { Citation } from "#reading/model/note";
 import { isSharedQuestionId } from "#reading/model/point-header";
-import { citedSection } from "#reading/papers/cited-section";
-import { parsePaperLocation } from "#reading/papers/location";
-import type { PageLabels } from "#reading/papers/page-labels";
-import type { PassageFinder } from "#reading/papers/passages";
+import { citedSection } from "#reading/papers/quotations/cited-section";
+import { parsePaperLocation } from "#reading/papers/references/location";
+import type { PageLabels } from "#reading/papers/structure/page-labels";
+import type { PassageFinder } from "#reading/papers/quotations/passages";
 import { type Path, pointsOf } from "#reading/path/path";
 import { hasPrivateMarks } from "#reading/publishing/privacy";
 import { foldText } from "#base/text";

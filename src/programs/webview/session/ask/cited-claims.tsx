@@ -2,8 +2,8 @@
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { type Evidence, findEvidence } from "#reading/ask/evidence";
-import type { PageLabels } from "#reading/papers/page-labels";
-import type { PassageFinder } from "#reading/papers/passages";
+import type { PageLabels } from "#reading/papers/structure/page-labels";
+import type { PassageFinder } from "#reading/papers/quotations/passages";
 import { EvidenceCard } from "./evidence-views";
 
 /** Both fields are absent until the PDF has been read. */

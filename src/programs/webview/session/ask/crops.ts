@@ -2,7 +2,7 @@
 // that the reader has marked or written is in them.
 import { sum } from "#base/numbers";
 import type { Crop } from "#reading/ask/task";
-import { itemNamed } from "#reading/papers/mentions";
+import { itemNamed } from "#reading/papers/references/mentions";
 import type { Note } from "#programs/wire/note";
 import type { PaperController } from "../../pdf/paper-controller";
 import { drawFloat } from "../../pdf/previews/draw-float";

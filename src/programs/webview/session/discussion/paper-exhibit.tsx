@@ -1,10 +1,10 @@
 // Extracts from the reader's own copy of the paper, shown beside a check.
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import type { SectionRef } from "#reading/papers/body";
-import { citedSection } from "#reading/papers/cited-section";
-import { type FirstLook, firstLook, type PaperFigure } from "#reading/papers/first-look";
-import { canonicalFloatName } from "#reading/papers/reference";
+import type { SectionRef } from "#reading/papers/structure/body";
+import { citedSection } from "#reading/papers/quotations/cited-section";
+import { type FirstLook, firstLook, type PaperFigure } from "#reading/papers/plans/first-look";
+import { canonicalFloatName } from "#reading/papers/references/reference";
 import type { CheckStep } from "#reading/path/path";
 import type { PaperState } from "../../pdf/paper-state";
 import { FigureView } from "../../pdf/previews/figure-view";

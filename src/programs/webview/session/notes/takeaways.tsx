@@ -2,8 +2,8 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { spellNumber } from "#base/text";
-import { firstLook, mostCited } from "#reading/papers/first-look";
-import { leadingSentences } from "#reading/papers/prose";
+import { firstLook, mostCited } from "#reading/papers/plans/first-look";
+import { leadingSentences } from "#reading/papers/text/prose";
 import { readingLabel } from "#reading/export/notebook";
 import type { Path, PathReading, ReadyStep } from "#reading/path/path";
 import type { Group } from "#programs/wire/meeting";

@@ -1,6 +1,6 @@
 // Finds the sections that the reader's notes quote, in whichever of the path's PDFs are at hand.
 import { useEffect, useState } from "preact/hooks";
-import { citedSection } from "#reading/papers/cited-section";
+import { citedSection } from "#reading/papers/quotations/cited-section";
 import type { Path } from "#reading/path/path";
 import type { Note } from "#programs/wire/note";
 import { useStore } from "../../platform/store";

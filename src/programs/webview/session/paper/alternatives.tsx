@@ -1,7 +1,7 @@
 // Lets a reader turn to another of a session's alternative papers: by its name, or by choosing its PDF.
 import type { JSX } from "preact";
 import { useLayoutEffect } from "preact/hooks";
-import { isSamePaper } from "#reading/papers/resolve-paper";
+import { isSamePaper } from "#reading/papers/identity/resolve-paper";
 import type { Alternative, PathReading, ReadStep } from "#reading/path/path";
 import { withStepOpen } from "#reading/path/progress";
 import { announce, announceFailure } from "../../ui/status";

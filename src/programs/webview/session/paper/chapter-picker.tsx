@@ -1,9 +1,9 @@
 // Asks where a chapter is, if it was not found in the book. It stands above the pages, where a phone shows it too.
 import type { JSX } from "preact";
 import { useState } from "preact/hooks";
-import { type Chapter, chapterLabel } from "#reading/papers/chapter";
-import { spansBetween } from "#reading/papers/find-chapter";
-import { isSection, rangeEnds } from "#reading/papers/section-ranges";
+import { type Chapter, chapterLabel } from "#reading/papers/books/chapter";
+import { spansBetween } from "#reading/papers/books/find-chapter";
+import { isSection, rangeEnds } from "#reading/papers/books/section-ranges";
 import type { ChapterChoice } from "../../pdf/book-memory";
 import type { ChapterQuestion } from "../../pdf/open-chapter";
 import type { PaperController } from "../../pdf/paper-controller";

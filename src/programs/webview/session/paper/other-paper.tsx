@@ -2,14 +2,14 @@
 import type { JSX } from "preact";
 import { useMemo } from "preact/hooks";
 import * as z from "zod/mini";
-import { type OtherPaper, otherPaperIn } from "#reading/papers/other-paper";
+import { type OtherPaper, otherPaperIn } from "#reading/papers/identity/other-paper";
 import { createStore, useStore } from "../../platform/store";
 import { storedValue } from "../../platform/stored";
 import { Button } from "../../ui/button";
 import type { PaperProps } from "../step-props";
 import { announceFailure } from "../../ui/status";
-import { lacksTitle } from "#reading/papers/lacks-title";
-import type { PaperText } from "#reading/papers/paper-text";
+import { lacksTitle } from "#reading/papers/identity/lacks-title";
+import type { PaperText } from "#reading/papers/text/paper-text";
 import { isArticle } from "#reading/model/reading-kind";
 
 export function useOtherPaper(props: PaperProps): OtherPaper | undefined {

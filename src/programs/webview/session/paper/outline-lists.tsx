@@ -2,8 +2,8 @@
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { JSX } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import type { CitedWork, PaperFigure } from "#reading/papers/first-look";
-import { guidesByReference } from "#reading/papers/cited-guides";
+import type { CitedWork, PaperFigure } from "#reading/papers/plans/first-look";
+import { guidesByReference } from "#reading/papers/references/cited-guides";
 import type { PaperController } from "../../pdf/paper-controller";
 import { CitedLink } from "../../pdf/previews/cited-link";
 import { FigureCrop } from "../../pdf/previews/figure-view";

@@ -1,8 +1,8 @@
 // The paper's contents, which drop down over its pages: sections, a first look, ideas, figures and references.
 import type { JSX, TargetedKeyboardEvent } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { firstLook } from "#reading/papers/first-look";
-import { type OutlineRow, outlineRows } from "#reading/papers/outline-rows";
+import { firstLook } from "#reading/papers/plans/first-look";
+import { type OutlineRow, outlineRows } from "#reading/papers/plans/outline-rows";
 import type { ReadStep } from "#reading/path/path";
 import type { OutlineNode } from "../../pdf/bookmarks";
 import { IdeaList } from "../ideas/idea-list";
@@ -13,7 +13,7 @@ import { CitedPapers, FigureList } from "./outline-lists";
 import { SectionLabel } from "./section-label";
 import type { FollowedPlan } from "./use-followed-plan";
 import { citedQuote, type Note } from "#reading/model/note";
-import type { PassageFinder } from "#reading/papers/passages";
+import type { PassageFinder } from "#reading/papers/quotations/passages";
 
 interface Props extends OfferProps {
   readonly plan: FollowedPlan;

@@ -1,6 +1,6 @@
 // A sentence that is quoted from the paper, with a link to its place.
 import type { JSX } from "preact";
-import { readBody } from "#reading/papers/body";
+import { readBody } from "#reading/papers/structure/body";
 import type { PaperController } from "../../pdf/paper-controller";
 import { Button } from "../../ui/button";
 

@@ -4,9 +4,9 @@
 import type { ComponentProps, JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { withCurlyQuotes } from "#reading/markdown/escape";
-import { besideWords, choosePicture, type InView, nothingInView } from "#reading/papers/beside";
-import { findMentions } from "#reading/papers/mentions";
-import { floatsCitedIn } from "#reading/papers/reference";
+import { besideWords, choosePicture, type InView, nothingInView } from "#reading/papers/references/beside";
+import { findMentions } from "#reading/papers/references/mentions";
+import { floatsCitedIn } from "#reading/papers/references/reference";
 import { castsFor } from "#reading/model/scene";
 import { Icon } from "#simulator/views/icon.tsx";
 import { isOutsideChapter, type Pressed } from "../../pdf/paper-state";

@@ -2,7 +2,7 @@
 // any spare room beside the pages holds the reader's notes.
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { sentenceCase } from "#reading/papers/suggested-plan";
+import { sentenceCase } from "#reading/papers/plans/suggested-plan";
 import { withStepOpen } from "#reading/path/progress";
 import type { Remarks } from "#reading/remarks/remark";
 import { DetailsForm } from "../../pdf/details-form";

@@ -1,6 +1,6 @@
 // Whether the reader's own papers open with their derived reading plan.
 import * as z from "zod/mini";
-import type { PaperGeometry } from "#reading/papers/page-geometry";
+import type { PaperGeometry } from "#reading/papers/layout/page-geometry";
 import { storedValue } from "../../platform/stored";
 
 export const storedLayout = storedValue(

@@ -1,7 +1,7 @@
 // Invites the reader to try the switches on the page: beside one passage of a paper, and only until they have used any.
 import type { JSX } from "preact";
 import { useEffect, useLayoutEffect, useState } from "preact/hooks";
-import { isInRange } from "#reading/papers/plan-anchors";
+import { isInRange } from "#reading/papers/plans/plan-anchors";
 import type { PaperController } from "../../pdf/paper-controller";
 import { hasSwitchedRule } from "../../pdf/rules/rule-actions";
 import type { NumberedRemark } from "../../pdf/remarks/shown-remarks";

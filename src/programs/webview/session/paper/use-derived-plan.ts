@@ -1,8 +1,8 @@
 // For a paper without a guide, stores the reading plan and the abstract that its PDF yields.
 import { useLayoutEffect } from "preact/hooks";
-import { firstLook } from "#reading/papers/first-look";
-import type { PaperText } from "#reading/papers/paper-text";
-import { derivePlan, isOtherChaptersPlan } from "#reading/papers/suggested-plan";
+import { firstLook } from "#reading/papers/plans/first-look";
+import type { PaperText } from "#reading/papers/text/paper-text";
+import { derivePlan, isOtherChaptersPlan } from "#reading/papers/plans/suggested-plan";
 import { isTopicPlan, withDerivedPlan } from "#reading/path/derived-plans";
 import type { PathReading, ReadStep } from "#reading/path/path";
 import type { StepProps } from "../step-props";

@@ -1,7 +1,7 @@
 // Scrolls the paper to the current step, and changes the step when the reader scrolls to another section.
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
-import { outlineEntryAt } from "#reading/papers/outline";
-import { anchorPlan, isInRange, type LineRange, type Section } from "#reading/papers/plan-anchors";
+import { outlineEntryAt } from "#reading/papers/structure/outline";
+import { anchorPlan, isInRange, type LineRange, type Section } from "#reading/papers/plans/plan-anchors";
 import type { PathReading, ReadStep } from "#reading/path/path";
 import type { PaperController } from "../../pdf/paper-controller";
 import type { PaperPlace } from "../../follow/paper";

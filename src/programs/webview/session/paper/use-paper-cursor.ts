@@ -1,6 +1,6 @@
 // Measures the sections and remarks of the open PDF, and keeps track of the one that is being read.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { isInRange, type LineRange, stepInView } from "#reading/papers/plan-anchors";
+import { isInRange, type LineRange, stepInView } from "#reading/papers/plans/plan-anchors";
 import {
   chosen,
   cursorAt,

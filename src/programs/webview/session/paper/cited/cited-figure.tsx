@@ -2,10 +2,10 @@
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import { type FigureSize, legibilityOf, type ShownFigure, widestScale } from "#reading/papers/beside";
-import { isExcerpt } from "#reading/papers/excerpt";
-import { offsetOfNamedPart } from "#reading/papers/listing";
-import type { CitedItem } from "#reading/papers/mentions";
+import { type FigureSize, legibilityOf, type ShownFigure, widestScale } from "#reading/papers/references/beside";
+import { isExcerpt } from "#reading/papers/structure/excerpt";
+import { offsetOfNamedPart } from "#reading/papers/structure/listing";
+import type { CitedItem } from "#reading/papers/references/mentions";
 import { paperStopId } from "#reading/path/talk";
 import type { Size } from "#simulator/views/draw/geometry";
 import { Icon } from "#simulator/views/icon.tsx";

@@ -1,10 +1,10 @@
 // The terms, acronyms and works that the text in view uses, in the paper's own words.
 import type { JSX } from "preact";
-import { readBody } from "#reading/papers/body";
-import { authorAndYear } from "#reading/papers/cited-entry";
-import type { CitedWork } from "#reading/papers/first-look";
-import type { InView } from "#reading/papers/beside";
-import type { Mention } from "#reading/papers/mentions";
+import { readBody } from "#reading/papers/structure/body";
+import { authorAndYear } from "#reading/papers/references/cited-entry";
+import type { CitedWork } from "#reading/papers/plans/first-look";
+import type { InView } from "#reading/papers/references/beside";
+import type { Mention } from "#reading/papers/references/mentions";
 import type { PaperController } from "#programs/webview/pdf/paper-controller.tsx";
 import { CitedLink } from "#programs/webview/pdf/previews/cited-link.tsx";
 import { Button } from "#programs/webview/ui/button.tsx";

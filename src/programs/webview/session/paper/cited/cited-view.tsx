@@ -3,9 +3,15 @@ import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { ComponentChildren, JSX } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { uniqueBy } from "#base/maps";
-import { fitFigures, type InView, listingHeight, type PanePicture, type ShownFigure } from "#reading/papers/beside";
-import { areTwins } from "#reading/papers/floats";
-import type { CitedItem } from "#reading/papers/mentions";
+import {
+  fitFigures,
+  type InView,
+  listingHeight,
+  type PanePicture,
+  type ShownFigure,
+} from "#reading/papers/references/beside";
+import { areTwins } from "#reading/papers/structure/floats";
+import type { CitedItem } from "#reading/papers/references/mentions";
 import type { Size } from "#simulator/views/draw/geometry";
 import type { PaperController } from "#programs/webview/pdf/paper-controller.tsx";
 import { useLoaded } from "#programs/webview/ui/use-loaded";

@@ -2,7 +2,7 @@
 import type { PDFDocumentProxy } from "pdfjs-dist/legacy/build/pdf.mjs";
 import type { JSX } from "preact";
 import { useLayoutEffect, useRef } from "preact/hooks";
-import type { CitedItem } from "#reading/papers/mentions";
+import type { CitedItem } from "#reading/papers/references/mentions";
 import { drawFloat } from "#programs/webview/pdf/previews/draw-float";
 import { IconButton } from "#programs/webview/ui/button.tsx";
 import { useLoaded } from "#programs/webview/ui/use-loaded";

@@ -1,9 +1,9 @@
 // Follows what the text in view cites, and the reader's requests for a figure.
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
 import { type IdeaCard, ideaOfPassage } from "#reading/ideas/place-ideas";
-import { type Choice, citedInView, type InView, nothingInView } from "#reading/papers/beside";
-import { firstLook, isFrontMatter, type PaperFigure } from "#reading/papers/first-look";
-import { type CitedItem, findMentions, itemNamed } from "#reading/papers/mentions";
+import { type Choice, citedInView, type InView, nothingInView } from "#reading/papers/references/beside";
+import { firstLook, isFrontMatter, type PaperFigure } from "#reading/papers/plans/first-look";
+import { type CitedItem, findMentions, itemNamed } from "#reading/papers/references/mentions";
 import { termsUsedIn } from "#reading/search/defined-terms";
 import { isFigureOnScreen } from "#programs/webview/follow/paper";
 import type { PaperController } from "#programs/webview/pdf/paper-controller.tsx";

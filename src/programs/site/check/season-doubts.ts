@@ -1,0 +1,188 @@
+// Puts a season's Markdown through the gate, with the rules of its website.
+import { lettersAndDigits } from "#base/text";
+import { withLineFeeds } from "#reading/lossless";
+import { propertyIn } from "#reading/markdown/front-matter";
+import { type Inline, isLink, readInlines } from "#reading/markdown/inline-model";
+import { wikiLinkAsLink } from "#reading/markdown/wiki-links";
+import { questionFilesOf } from "#reading/meeting/question-files";
+import { withdrawnQuestions } from "#reading/minutes/withdrawn-minutes";
+import { safeDecodeUri } from "#reading/model/anchor";
+import { parseDestination } from "#reading/model/destination";
+import { findNamedFile } from "#reading/model/file-names";
+import type { Note } from "#reading/model/note";
+import type { Season, Session } from "#reading/model/session";
+import { mayPublish, minutesFileOf } from "#reading/publishing/audience";
+import { callTest } from "#reading/publishing/calls";
+import { doubtReasons, type GateRules, publicComment, taggedLinesIn } from "#reading/publishing/gate";
+import { saysMinutes, saysPrivate } from "#reading/publishing/labels";
+import { withoutCopiedLabels } from "#reading/publishing/note-link-labels";
+import { hasPrivateTag, privatePoints, withoutPrivateTags } from "#reading/publishing/privacy";
+import { isPrivateFile } from "#reading/publishing/private-files";
+import { hasBegun } from "#reading/minutes/public-minutes";
+import { remarksFileOf } from "#reading/remarks/attach-remarks";
+import { extractKeptLines } from "#reading/session/kept-lines";
+import type { SessionFile } from "#reading/session/session-file";
+import { type Doubt, fileDoubts, lineDoubt, nameDoubts, roomDoubts, type StoredFile } from "./doubts";
+import { importedLineTest } from "./imported-lines";
+import type { SeasonFolder } from "../read/read-season-folder";
+
+export const publishesMinutesOf = (season: Season, session: Session, now: number): boolean =>
+  mayPublish(season, "minutes") && hasBegun(session, now);
+
+export const isPrivatePage = (name: string, text: string, { audience }: Season): boolean =>
+  isPrivateFile(text) ||
+  hasPrivateTag(name) ||
+  (audience !== "internal" && propertyIn(text, "audience") === "internal");
+
+export interface SeasonGate {
+  /** The rules for any text of the season. */
+  readonly rules: GateRules;
+  /** Those of season.md, the sessions, and their questions, remarks and minutes. */
+  readonly doubts: readonly Doubt[];
+  /** A page is published only if a link leads to it, which `followFileLinks` finds out. */
+  readonly pageDoubts: (name: string) => readonly Doubt[];
+}
+
+const headingsIn = (texts: readonly string[]): readonly string[] =>
+  texts
+    .flatMap((text) => text.match(/(?<=^#{1,6} ).*/gm) ?? [])
+    .map((title) => lettersAndDigits(withoutPrivateTags(title)));
+
+/** `season` has the website's audience. `notes` are those in the group's folder. */
+export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly Note[], now: number): SeasonGate {
+  const { folder, source = "", files, pages, ignored } = stored;
+  const all = [
+    { fileName: "season.md", source },
+    ...files,
+    ...Object.entries(pages).map(([fileName, text]) => ({ fileName, source: text })),
+  ];
+  const privateFiles = all.filter(
+    (file) =>
+      file.fileName !== "season.md" &&
+      (Object.hasOwn(pages, file.fileName)
+        ? isPrivatePage(file.fileName, file.source, season)
+        : isPrivateFile(file.source) || hasPrivateTag(file.fileName)),
+  );
+  const textsIn = (some: readonly SessionFile[]): readonly string[] => some.map((file) => file.source);
+  const hasCall = mayPublish(season, "call-links")
+    ? () => false
+    : callTest(stored.callLocations, textsIn([...all, ...ignored]), season.ask);
+  // A session with a doubt has no public points yet.
+  const hiddenPoints = season.sessions.flatMap((session) => (session.doubts ? [] : privatePoints(session)));
+  // Another session's minutes name a question by its words or by its id.
+  const privateQuestions = season.sessions
+    .flatMap(({ isPrivate, points }) => (isPrivate ? points : []))
+    .flatMap(({ id, text }) => [text, `point ${id}`].map(lettersAndDigits))
+    .filter(Boolean);
+  const rules: GateRules = {
+    hasCall,
+    contacts: season.audience === "internal" ? undefined : [season.ask ?? ""],
+    withholdsMinutes: !mayPublish(season, "minutes"),
+    checksImportedLines: true,
+    taggedLines: new Set([
+      ...taggedLinesIn([...textsIn([...all, ...ignored]), ...hiddenPoints.map(({ text }) => `${text} #private`)]),
+      ...privateQuestions,
+    ]),
+  };
+  const shownHeadings = new Set(headingsIn(textsIn(all.filter((file) => !privateFiles.includes(file)))));
+  const hiddenHeadings = headingsIn(
+    textsIn(ignored.filter(({ fileName }) => !fileName.startsWith(minutesFileOf("")))),
+  ).filter((key) => !shownHeadings.has(key));
+  const names = all.map(({ fileName }) => fileName);
+
+  /** A link's label and its anchor are published, and may well say what it leads to. */
+  const leadsToPrivate = (link: Inline, text: string): boolean => {
+    if (link.kind !== "wiki" && !isLink(link)) return false;
+    const { href, file: linked } = link.kind === "wiki" ? wikiLinkAsLink(link) : { href: link.href, file: "" };
+    const written = text.slice(link.from, link.to);
+    const anchor = safeDecodeUri(/#(?!\^|%5E|page=)(.+)$/.exec(href)?.[1] ?? "").replace(/^section-|--\d+$/g, "");
+    const namesVaultHeading = anchor !== "" && linked !== "" && findNamedFile(linked, names) === undefined;
+    if (namesVaultHeading || withoutCopiedLabels(written) !== written) return true;
+    if (anchor !== "" && !/^https?:/.test(href) && hiddenHeadings.includes(lettersAndDigits(anchor))) return true;
+    const to = parseDestination(href);
+    if (to.kind === "file") return privateFiles.some(({ fileName }) => fileName === findNamedFile(to.path, names));
+    const hidden = season.sessions.filter(({ isPrivate }) => isPrivate);
+    if (to.kind === "session") return hidden.some(({ id }) => id === to.id);
+    return (
+      (to.kind === "point" || to.kind === "reading") &&
+      hidden.some((session) =>
+        (to.kind === "point" ? session.points : session.readings).some(({ id }) => id === to.id),
+      ) &&
+      !season.sessions.some((session) => !session.isPrivate && session.readings.some(({ id }) => id === to.id))
+    );
+  };
+
+  const isImportedLinePublic = importedLineTest(stored);
+  const doubtsOf = (found: SessionFile, own: GateRules = rules): readonly Doubt[] => {
+    const file: StoredFile = { ...found, folder };
+    const text = withLineFeeds(file.source);
+    const omitted = extractKeptLines(text).filter((line) => !isImportedLinePublic(line, file.fileName));
+    const lines = text.split("\n").map((line) => (omitted.includes(line) ? "" : line));
+    const shown = lines.join("\n");
+    const linking = (shown.includes("[") ? readInlines(shown) : [])
+      .filter((link) => leadsToPrivate(link, shown))
+      .map(({ from }) => shown.slice(0, from).split("\n").length - 1)
+      .filter((line) => !lines[line]?.includes(publicComment));
+    return [
+      ...fileDoubts(file, own, shown),
+      ...(mayPublish(season, "call-links") ? [] : roomDoubts(file)),
+      ...[...new Set(linking)].map((line) => lineDoubt(file, line, "This links to something that may be private.")),
+    ];
+  };
+
+  const sessionDoubts = (session: Session): readonly Doubt[] => {
+    const withholdsMinutes = !publishesMinutesOf(season, session, now);
+    const own = [
+      ...files.filter(({ fileName }) => fileName === session.fileName),
+      ...ignored.filter(({ fileName }) => !withholdsMinutes && fileName === minutesFileOf(session.fileName)),
+    ];
+    const others = [
+      ...questionFilesOf(session, files),
+      ...session.readings.flatMap((reading) => remarksFileOf(reading, files) ?? []),
+    ];
+    const withdrawn = withholdsMinutes
+      ? []
+      : [...withdrawnQuestions(session, notes), ...hiddenPoints].map(({ id }) => `<!-- point: ${id} `);
+    const withdrawals = own.flatMap((file) =>
+      withLineFeeds(file.source)
+        .split("\n")
+        .flatMap((text, line) => {
+          if (!withdrawn.some((start) => text.startsWith(start))) return [];
+          const doubt = lineDoubt(
+            { ...file, folder },
+            line,
+            "These are the minutes of a question that is private or no longer shared.",
+            "minutes",
+          );
+          return { ...doubt, answers: () => ({ private: doubt.answers().private }) };
+        }),
+    );
+    return [
+      ...own.flatMap((file) => doubtsOf(file, { ...rules, withholdsMinutes })),
+      ...withdrawals,
+      ...others
+        .filter((file) => !privateFiles.includes(file))
+        .flatMap((file) => doubtsOf(file, { ...rules, withholdsMinutes: false })),
+    ];
+  };
+
+  return {
+    rules,
+    doubts: [
+      ...doubtsOf({ fileName: "season.md", source }),
+      ...season.sessions.filter(({ isPrivate }) => !isPrivate).flatMap(sessionDoubts),
+    ],
+    pageDoubts(fileName) {
+      const file = { folder, fileName, source: pages[fileName] ?? "" };
+      const name = fileName.replace(/\.md$/i, "").replace(/[_-](?=\p{L})/gu, " ");
+      const isMinutes = rules.withholdsMinutes && [name, propertyIn(file.source, "title")].some(saysMinutes);
+      const reason = isMinutes
+        ? doubtReasons.minutes
+        : saysPrivate(name) && "This file's name suggests that it is private.";
+      const named = reason
+        ? nameDoubts(file, reason).map((doubt) => ({ ...doubt, isMovable: isMinutes === true }))
+        : [];
+      return [...named, ...doubtsOf(file)];
+    },
+  };
+}

@@ -108,7 +108,7 @@ const plannerSetup = z.object({
   draft: z.optional(planDraftSchema),
   /** Identifies the draft in the page's own storage. */
   draftName: text,
-  library: list(z.object({ id: text, name: text, shelf: text, lab: text, paper })),
+  library: list(z.object({ id: text, name: text, shelf: text, paper })),
   today: day,
   /** The name of the folder for a new season. If undefined, a folder is created and named after the group. */
   folder: z.optional(text),

@@ -71,8 +71,6 @@ export interface PageSession {
 export interface SessionSource {
   /** The text, usually of one of its lines, that identifies the session in corrections. */
   readonly line: string;
-  /** Identifies the session by its date, title and presenter, where its line must not be quoted. */
-  readonly fieldKey: string;
   /** The fields as the page has them. `readings` is a fingerprint. */
   readonly read: Readonly<Record<EditableField | "readings", string>>;
   readonly typed: readonly FieldEdit[];

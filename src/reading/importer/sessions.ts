@@ -121,7 +121,7 @@ export function finishSessions(
       isEmpty && !!session.meeting && !builder.isOff && (isBlankRow || session.title === openSlotTitle);
     const slot = isOpenSlot && { isOpenSlot, title: openSlotTitle };
     const doubts = { warning, doubtedBook: isRetyped ? undefined : builder.doubtedBook };
-    const source = { line: keys[0] ?? "", fieldKey, read, typed, ...doubts, otherLinks, cells, lines: builder.lines };
+    const source = { line: keys[0] ?? "", read, typed, ...doubts, otherLinks, cells, lines: builder.lines };
     return { builder, session: { ...session, ...extractMaterial(kept), record, ...slot }, source, keys };
   });
 }

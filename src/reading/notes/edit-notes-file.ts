@@ -234,7 +234,6 @@ function blockOf(note: AddedNote["note"], eol: string, isLast: boolean): NoteBlo
     rest: (isBlank(body) ? "" : eol + serializeBody(body, eol) + eol) + (isLast ? "" : eol),
     nesting: undefined,
     doubtful: undefined,
-    lostBlocks: 0,
     quote: undefined,
     citation,
   };

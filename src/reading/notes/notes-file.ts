@@ -45,8 +45,6 @@ export interface NoteBlock extends NoteLines {
   readonly nesting: { readonly margin: string; readonly raw: string; readonly unnested: string } | undefined;
   /** Set if `rest` ends in a heading, rule or definition, and what follows it, that may not be the note's own. */
   readonly doubtful: string | undefined;
-  /** How many of the headings, rules and definitions that its card wrote the note now lacks. Unknown if unanchored. */
-  readonly lostBlocks: number | undefined;
   /** The Markdown of the passage. That of the paper's words is the citation's `quotation`. */
   readonly quote: string | undefined;
   readonly citation: Citation | undefined;
@@ -140,7 +138,7 @@ interface NoteSource {
 }
 
 interface NoteReading {
-  readonly fields: NoteLines & Pick<NoteBlock, "nesting" | "doubtful" | "lostBlocks" | "quote" | "citation">;
+  readonly fields: NoteLines & Pick<NoteBlock, "nesting" | "doubtful" | "quote" | "citation">;
   /** How many lines below the label are the note's, and how many of those cannot open the next one's container. */
   readonly length: number;
   readonly certainLength: number;
@@ -189,10 +187,8 @@ function readLines(source: NoteSource, title: string, raw: readonly string[], li
   const major = boundaries.find(({ isMajor }) => isMajor)?.line ?? lines.length;
   const length = runsToMajorHeading(anchor, title) ? major : foreign;
   const rest = raw.slice(certainLength, length).join("");
-  const ownCount = boundaries.filter(({ line }) => line < foreign).length;
-  const lostBlocks = anchor && (anchor.ownBlocks?.length ?? 0) - ownCount;
   const doubtful = length > foreign ? raw.slice(foreign, length).join("") : undefined;
-  return { fields: { rest, doubtful, lostBlocks, nesting: undefined, ...head }, length, certainLength };
+  return { fields: { rest, doubtful, nesting: undefined, ...head }, length, certainLength };
 }
 
 type NoteHead = Omit<NoteLines, "rest"> & Pick<NoteBlock, "quote" | "citation"> & { readonly length: number };

@@ -80,8 +80,6 @@ export interface LibraryPaper {
   readonly name: string;
   /** The title of the guide's topic. */
   readonly shelf: string;
-  /** The simulation that illustrates it. */
-  readonly lab: string;
   readonly paper: PlannedPaper;
 }
 

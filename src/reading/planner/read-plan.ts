@@ -140,7 +140,7 @@ interface Topic {
 export function libraryPapers(topics: readonly Topic[]): readonly LibraryPaper[] {
   const guided = knownPapers.filter(({ hasGuide }) => hasGuide);
   const listed = topics.flatMap(({ title, papers }) => papers.map(({ entry }) => ({ ...entry, shelf: title })));
-  const papers = guided.flatMap(({ id, guide: home, labs }) => {
+  const papers = guided.flatMap(({ id, guide: home }) => {
     const at = listed.findIndex(({ season, session }) => season.id === home.season && session.id === home.session);
     const { session, shelf = "" } = listed[at] ?? {};
     const guide = session && splitDocument(session).find(({ reading }) => reading.id === id);
@@ -149,7 +149,7 @@ export function libraryPapers(topics: readonly Topic[]): readonly LibraryPaper[]
     const siblings = session.readings.filter((reading) => guided.some((each) => each.id === reading.id));
     const names = (session.short ?? session.title).split(/, | and /);
     const name = names[siblings.indexOf(guide.reading)] ?? `${names[0]} (${guide.reading.year})`;
-    return { at, id, name, shelf, lab: guide.picture?.lab ?? labs[0] ?? "", paper: paperOf(guide.reading) };
+    return { at, id, name, shelf, paper: paperOf(guide.reading) };
   });
   return papers.toSorted((a, b) => a.at - b.at).map(({ at: _, ...paper }) => paper);
 }

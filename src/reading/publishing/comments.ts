@@ -7,7 +7,6 @@ import { diagramComment, isDiagram } from "../markdown/shading-plugin";
 import { lineOffsets, type Span } from "../markdown/spans";
 
 export interface Comment extends Span {
-  readonly opening: string;
   readonly isClosed: boolean;
   /**
    * Where the block in which it opens ends, if it runs on beyond that. The parser has then taken its content for
@@ -68,20 +67,14 @@ export function findComments(markdown: string, blocks?: readonly Block[], endAt?
       marks.lastIndex = offsetOf(leaf.end);
       if (leaf.kind === "fence" && isDiagram(leaf.info))
         for (const { 0: text, index } of markdown.slice(from, marks.lastIndex).matchAll(diagramComment))
-          comments.push({
-            from: from + index,
-            to: from + index + text.length,
-            opening: "%%",
-            isClosed: true,
-            overruns: undefined,
-          });
+          comments.push({ from: from + index, to: from + index + text.length, isClosed: true, overruns: undefined });
     } else if (closing !== undefined) {
       const at = markdown.indexOf(closing, marks.lastIndex);
       const end = endAt?.(markdown, from) ?? (at < 0 ? Infinity : at + closing.length);
       marks.lastIndex = Math.min(end, markdown.length);
       const to = marks.lastIndex;
       const overruns = isInLeaf && to > offsetOf(leaf.end) ? offsetOf(leaf.end) : undefined;
-      comments.push({ from, to, opening: mark, isClosed: end < Infinity, overruns });
+      comments.push({ from, to, isClosed: end < Infinity, overruns });
     } else if (isInLeaf && leaf.kind !== "fence") marks.lastIndex = codeEnds.get(from) ?? marks.lastIndex;
   }
   return comments;

@@ -12,10 +12,9 @@ export const noteLinkLabel = ({ citation }: Pick<Note, "citation">): string =>
 
 export const hasNoteLink = (text: string): boolean => text.includes("#^n-");
 
-/** Replaces each label that may be a copy, unless the note that it leads to is one of `publicIds`. */
-export const withoutCopiedLabels = (text: string, publicIds?: ReadonlySet<string>): string =>
+/** Replaces each label that may be a copy. */
+export const withoutCopiedLabels = (text: string): string =>
   replaceSpans(text, findWikiLinks(text), (link) => {
-    const id = /#\^(n-[\w-]+)\s*$/.exec(link.target)?.[1];
-    const isKept = id === undefined || link.bar === "" || placeLabel.test(link.label) || publicIds?.has(id);
+    const isKept = !/#\^n-[\w-]+\s*$/.test(link.target) || link.bar === "" || placeLabel.test(link.label);
     return isKept ? undefined : writeWikiLink({ ...link, label: plainLabel });
   });

@@ -173,8 +173,6 @@ interface PictureContext<S, M, I> {
    */
   readonly run: Recording<S, M, I>;
   readonly cursor: number;
-  /** The step that led to the state; undefined at the start. */
-  readonly event: TraceEvent<M, I> | undefined;
   /** True time, and the reading of each node's clock. */
   readonly now: number;
   readonly clocks: Readonly<Record<NodeId, number>>;

@@ -52,10 +52,6 @@ describe("a new season", () => {
       knownPapers.flatMap(({ id, hasGuide }) => (hasGuide ? id : [])).toSorted(),
     );
     expect(library.find(({ id }) => id === "corbett-spanner")?.name).toBe("Spanner");
-    expect(library.find(({ id }) => id === "corbett-spanner")?.lab).toBe("spanner");
-    expect(
-      library.filter(({ id, lab }) => lab === "" && knownPapers.some((each) => each.id === id && each.labs.length > 0)),
-    ).toEqual([]);
     expect(library.filter(({ name }) => name.length > 24)).toEqual([]);
   });
 

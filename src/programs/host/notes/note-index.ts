@@ -53,7 +53,6 @@ export interface FileCopy {
   /** The copies of the original's anchors. */
   readonly anchors: readonly vscode.Uri[];
   readonly original: NoteFiles;
-  readonly folder: NoteFolder;
 }
 
 interface Troubles {
@@ -441,7 +440,6 @@ export class NoteIndex implements vscode.Disposable {
           describeCopies(
             original.found,
             copies.map((copy) => copy.found),
-            folder,
           ),
         ),
     };
@@ -467,15 +465,15 @@ export class NoteIndex implements vscode.Disposable {
   }
 }
 
-function describeCopies(original: FoundFiles, copies: readonly FoundFiles[], folder: NoteFolder): readonly FileCopy[] {
+function describeCopies(original: FoundFiles, copies: readonly FoundFiles[]): readonly FileCopy[] {
   const conflicts = uniqueBy(
     [original, ...copies].flatMap(({ anchorCopies = [] }) => anchorCopies),
     String,
   );
-  if (copies.length === 0) return conflicts.slice(0, 1).map((file) => ({ file, anchors: conflicts, original, folder }));
+  if (copies.length === 0) return conflicts.slice(0, 1).map((file) => ({ file, anchors: conflicts, original }));
   return copies.map(({ markdown, anchors }) => {
     const own = String(anchors) === String(original.anchors) ? [] : [anchors];
-    return { file: markdown, anchors: [...own, ...conflicts], original, folder };
+    return { file: markdown, anchors: [...own, ...conflicts], original };
   });
 }
 

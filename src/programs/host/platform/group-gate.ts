@@ -82,8 +82,8 @@ const toBytes = (content: Outgoing["content"]): Uint8Array =>
   typeof content === "string" ? new TextEncoder().encode(content) : content;
 
 /** Writes in place, so a failure may truncate the file. Suits only a marker, a cache or a file that can be redone. */
-export async function writeFile(uri: vscode.Uri, content: Outgoing["content"], known?: string): Promise<void> {
-  await passGate(uri, { content, known });
+export async function writeFile(uri: vscode.Uri, content: Outgoing["content"]): Promise<void> {
+  await passGate(uri, { content });
   await vscode.workspace.fs.writeFile(uri, toBytes(content));
 }
 

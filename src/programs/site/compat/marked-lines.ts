@@ -7,7 +7,7 @@ import { textOf } from "./block-roles";
 import { isMinutesTitle } from "#reading/publishing/minutes-title";
 import { hasPrivateTag, newPrivateLineTest } from "#reading/publishing/privacy";
 import { type LineRange, type MarkedText, nextHeadingLine, type Position, sectionFrom } from "./private-blocks";
-import { findRanges, hasRangeMark, withoutRangeMarks } from "./private-ranges";
+import { hasRangeMark, linesInRanges, withoutRangeMarks } from "./private-ranges";
 import { linesQuoting } from "./repeated-questions";
 
 export interface MarkRules {
@@ -39,7 +39,7 @@ export function findMarks(lines: readonly string[], blocks: readonly Block[], ru
   const knownLines = new Set(splitIntoLines(known));
   const fenced = lines.some(hasPrivateTag) ? fencedLines(blocks) : undefined;
   const prose = lines.some(hasRangeMark) ? linesWithoutCode(lines.join("\n"), blocks) : [];
-  const { enclosed } = findRanges(prose);
+  const enclosed = linesInRanges(prose);
   const isTagged = (line: string, at: number): boolean =>
     (isNewTag(line) && hasPrivateTag(line.replace(fenced?.has(at) ? mentionInCode : mentionInProse, ""))) ||
     (hasRangeMark(prose[at] ?? "") && !knownLines.has(line));

@@ -74,27 +74,17 @@ export function rangeDepthAfter(depth: number, line: string): number {
   return open;
 }
 
-export interface RangeLines {
-  /** The 0-based lines in a range, with those of its marks. A range that is never closed lasts to the end. */
-  readonly enclosed: ReadonlySet<number>;
-  /** The lines that end a range which never started. */
-  readonly strayEnds: readonly number[];
-  /** The line that starts a range which is never closed. */
-  readonly openStart: number | undefined;
-}
-
-/** Takes a text's lines without their code. */
-export function findRanges(prose: readonly string[]): RangeLines {
+/**
+ * Returns the 0-based lines in a range, with those of its marks, given a text's lines without their code. A range that
+ * is never closed lasts to the end.
+ */
+export function linesInRanges(prose: readonly string[]): ReadonlySet<number> {
   const enclosed = new Set<number>();
-  const strayEnds: number[] = [];
   let depth = 0;
-  let start = 0;
   for (const [at, line] of prose.entries()) {
     const wasOpen = depth > 0;
-    if (!wasOpen) start = at;
     depth = rangeDepthAfter(depth, line);
-    if (depth < 0) strayEnds.push(at);
-    else if (wasOpen || (hasRangeStart(line) && !trailingComment.test(line))) enclosed.add(at);
+    if (depth >= 0 && (wasOpen || (hasRangeStart(line) && !trailingComment.test(line)))) enclosed.add(at);
   }
-  return { enclosed, strayEnds, openStart: depth > 0 ? start : undefined };
+  return enclosed;
 }

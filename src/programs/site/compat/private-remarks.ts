@@ -55,7 +55,7 @@ export function publicRemarksText(source: string, isHiddenStep?: HiddenStepTest,
 function privateRemarkSpans(text: string, isHiddenStep: HiddenStepTest, rules: Rules): readonly Span[] {
   const lines = splitIntoLines(text);
   const offsets = lineOffsets(lines);
-  const { whole } = withheldLines(text, rules);
+  const whole = withheldLines(text, rules);
   const registry = { lab: () => undefined, ids: [] };
   const sections = remarksSections(
     parseMarkdown(withoutPrivateTags(text), { groups: [], registry, home: () => undefined }).tokens,

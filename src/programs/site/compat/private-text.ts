@@ -54,29 +54,19 @@ export function withoutPrivateText(markdown: string, also: AlsoWithheld = {}): s
   return result === text ? markdown : result;
 }
 
-/** 0-based lines that are not blank. */
-interface WithheldLines {
-  /** The lines of which nothing is published. */
-  readonly whole: ReadonlySet<number>;
-  /** Those, and the lines that lose only a part, such as a comment. */
-  readonly touched: ReadonlySet<number>;
-}
-
-/** Traces the filter's result back to the text, so that what a page marks is exactly what is withheld. */
-export function withheldLines(markdown: string, rules: Rules = {}): WithheldLines {
+/** Returns the 0-based lines of which the filter keeps nothing, apart from blank ones. */
+export function withheldLines(markdown: string, rules: Rules = {}): ReadonlySet<number> {
   const whole = new Set<number>();
-  const touched = new Set<number>();
-  if (!mayWithhold(markdown, rules)) return { whole, touched };
+  if (!mayWithhold(markdown, rules)) return whole;
   const text = withLineFeeds(markdown);
   const kept = new Set(remainderOf(text, rules).origins);
   let offset = 0;
   for (const [at, line] of text.split("\n").entries()) {
     const areKept = [...line.matchAll(/\S/g)].map(({ index }) => kept.has(offset + index));
-    if (areKept.includes(false)) touched.add(at);
     if (areKept.length > 0 && !areKept.includes(true)) whole.add(at);
     offset += line.length + 1;
   }
-  return { whole, touched };
+  return whole;
 }
 
 /** Returns the stretches that the filter removes from a text whose lines end in "\n". White space does not end one. */

@@ -108,7 +108,7 @@ export async function openPaper(
   words.setPaper(textLayers, store.state.words ?? []);
   dispatch({
     kind: "extracted",
-    data: { content: { pdf, passages, textLayers, geometry }, names: labels, textProblem: text.problem },
+    data: { content: { pdf, passages, textLayers }, names: labels, textProblem: text.problem },
   });
   await unlessClosed(navigation.resume());
   announceFailure(notes.announceVersion());

@@ -7,7 +7,6 @@ import type { FoundIdea } from "#reading/ideas/find-ideas";
 import type { IdeaCard } from "#reading/ideas/place-ideas";
 import type { DefinedTerm } from "#reading/papers/references/beside";
 import type { ChapterExtent } from "#reading/papers/books/chapter-extent";
-import type { PaperGeometry } from "#reading/papers/layout/page-geometry";
 import type { PageLabels } from "#reading/papers/structure/page-labels";
 import type { PassageFinder } from "#reading/papers/quotations/passages";
 import type { LineRange } from "#reading/papers/plans/plan-anchors";
@@ -55,7 +54,6 @@ interface PaperContent {
   readonly pdf: PDFDocumentProxy;
   readonly passages: PassageFinder;
   readonly textLayers: TextLayerMap;
-  readonly geometry: PaperGeometry | undefined;
 }
 
 export interface AssumedIdeas extends Pick<Background, "more" | "guided"> {

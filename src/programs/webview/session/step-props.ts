@@ -5,7 +5,6 @@ import type { Path, PathReading, PathStep, ReadStep } from "#reading/path/path";
 import type { PathProgress } from "#reading/path/progress";
 import type { Remarks } from "#reading/remarks/remark";
 import type { Note } from "#programs/wire/reader";
-import type { LabTarget } from "#programs/wire/run";
 import type { PaperPlace } from "../follow/paper";
 import type { PaperController } from "../pdf/paper-controller";
 import type { DraftStore } from "#programs/wire/drafts/draft-store";
@@ -85,8 +84,6 @@ export interface PathHost extends ReaderHost {
   /** Leads the meeting. */
   readonly discuss: () => void;
   readonly drafts: DraftStore;
-  /** Opens a simulation beside the path. */
-  readonly openLab: (target: LabTarget) => void;
   readonly showNote: (note: Note) => void;
 }
 

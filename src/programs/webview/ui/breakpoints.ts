@@ -1,2 +1,2 @@
 // The breakpoints of tokens.css that scripts need, in pixels.
-export const breakpoints = { medium: 700, column: 880, wide: 960 } as const;
+export const breakpoints = { medium: 700, column: 880 } as const;

@@ -47,7 +47,7 @@ export function parseBibtex(text: string): readonly BibtexEntry[] {
       return [];
     }
     const key = body.slice(0, body.indexOf(",")).trim();
-    return [{ key, type, fields, from: line, to: line + body.trimEnd().split("\n").length }];
+    return [{ key, fields, from: line, to: line + body.trimEnd().split("\n").length }];
   });
   const byKey = new Map(entries.map((entry) => [entry.key.toLowerCase(), entry]));
   const parentOf = ({ fields }: (typeof entries)[number]): (typeof entries)[number] | undefined =>

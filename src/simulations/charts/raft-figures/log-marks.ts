@@ -85,8 +85,6 @@ interface TableShape {
 export interface LogTable {
   readonly size: number;
   readonly columns: number;
-  /** The height of a row, including the gap below it. */
-  readonly pitch: number;
   readonly left: number;
   readonly noteX: number;
   /** The area below the rows. */
@@ -111,7 +109,6 @@ export function layOutTable(shape: TableShape, view: kit.Size): LogTable {
   return {
     size: labelSize(view),
     columns,
-    pitch,
     left,
     noteX: left + width - noteWidth + 8,
     foot: { x: left, y: top + pitch * rows + gutter + 4, width, height: footHeight },

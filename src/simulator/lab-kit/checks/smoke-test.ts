@@ -29,7 +29,7 @@ export function smokeTest(lab: UserLab, onScenario: () => void = () => {}): Sour
     const setup = setupFor(lab, scenario);
     for (const [cursor, world] of run.worlds.entries()) {
       const event = run.events[cursor - 1];
-      lab.picture?.(world, { run, cursor, event, now: event?.at ?? 0, clocks: {}, focus: undefined }, setup);
+      lab.picture?.(world, { run, cursor, now: event?.at ?? 0, clocks: {}, focus: undefined }, setup);
     }
     const end = { run, setup, from: run.length, cursor: run.length };
     lab.situation(end, true);

@@ -51,14 +51,13 @@ export function diagramSourceOf(position: RunPosition, options: SceneOptions = {
   const schedule = run.schedules[cursor];
   if (!world || !schedule) throw new Error(`There is no state ${cursor}.`);
   const { focus = options.asked, presenter = lab.presenter, live = false, ...question } = options;
-  const event = run.events[cursor - 1];
   const { now } = schedule;
   const clocks = Object.fromEntries(
     Object.entries(schedule.clocks).map(([node, clock]) => [node, readClock(clock, now)]),
   );
   const violation = violationCallout(position);
   const resting = decidedAt !== undefined && cursor === to ? { decidedAt } : undefined;
-  const context = { run, cursor, event, now, clocks, focus, live, switched, resting, violation };
+  const context = { run, cursor, now, clocks, focus, live, switched, resting, violation };
   const picture = lab.picture?.(world, context, setup);
   return {
     ...question,

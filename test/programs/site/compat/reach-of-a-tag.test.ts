@@ -224,11 +224,7 @@ describe("comments", () => {
 });
 
 it("reports the lines that are withheld, but no blank one", () => {
-  const { whole, touched } = withheldLines(lines("# a %%x%%||x #private||- y||# b"));
-  expect([[...whole], [...touched]]).toEqual([
-    [2, 4],
-    [0, 2, 4],
-  ]);
+  expect([...withheldLines(lines("# a %%x%%||x #private||- y||# b"))]).toEqual([2, 4]);
 });
 
 describe("a whole file", () => {

@@ -9,8 +9,6 @@ import type { TextLayerMap } from "../notes/text-layer-map";
 import { paintHighlight } from "../../platform/paint-highlight";
 
 export interface LocatedRule extends PaperRule, FoundSentence {
-  /** The rule's position among those of its simulation, which lists the most important first. */
-  readonly rank: number;
   readonly restatedAt: TextSpan | undefined;
 }
 
@@ -35,7 +33,7 @@ export function locateRules(passages: PassageFinder, stated: PaperDescription["s
       continue;
     }
     const restatedAt = rule.restated ? finder.findWords(rule.restated) : undefined;
-    rules.push({ ...rule, ...found, rank: rules.length, restatedAt });
+    rules.push({ ...rule, ...found, restatedAt });
   }
   return {
     rules: rules.toSorted((one, other) => (one.spans[0]?.start ?? 0) - (other.spans[0]?.start ?? 0)),

@@ -376,7 +376,6 @@ function firstAct(context: Context): Outcome {
   const { state, turn } = context;
   if (isOutsideLesson(turn)) return takenOver(context);
   const { title } = turn.lab;
-  const onward = (isMain: boolean): readonly Offer[] => secondAct(context, isMain);
   const main = (move: Move, label?: string): Offer => ({
     ...moveOffer(move, context),
     ...(label && { label }),
@@ -406,7 +405,7 @@ function firstAct(context: Context): Outcome {
       return { ...words, tone: "banner", offers: [{ label: next.label, event: { kind: "next part" }, isMain: true }] };
     return move
       ? { ...words, tone: "banner", offers: options.length > 0 ? optionOffers(options) : [main(move, label)] }
-      : { ...words, tone: isRepeated ? "banner" : "won", offers: [...revival(context), ...onward(true)] };
+      : { ...words, tone: isRepeated ? "banner" : "won", offers: [...revival(context), ...secondAct(context, true)] };
   }
   const banner = { tone: "banner", title, text: "" } as const;
   const followed = isAtRest(turn) ? undefined : followedPrompt(turn);
@@ -424,7 +423,7 @@ function firstAct(context: Context): Outcome {
   // No step applies here. A repair may lead back to one, and a fresh start always does.
   const restart = { ...tryAgain, label: "Back to the first move" };
   const [next] = nextMoves(context);
-  return { ...banner, offers: next ? [restart, { ...next, isMain: true }] : [restart, ...onward(true)] };
+  return { ...banner, offers: next ? [restart, { ...next, isMain: true }] : [restart, ...secondAct(context, true)] };
 }
 
 export function outcomeOf(

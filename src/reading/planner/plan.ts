@@ -1,6 +1,5 @@
 // A season as the planner shows and edits it. Days are ISO dates and times are "18:00", both in the plan's time zone.
 // An unknown day or time, like any other unset text, is empty.
-import { addToGroup } from "#base/maps";
 import { isPostUrl } from "../articles/post-url";
 import { resolvePaper } from "../papers/identity/resolve-paper";
 import { addDays } from "../dates/instant";
@@ -125,8 +124,7 @@ export const nextDayOf = (plan: Plan): string => plannedMeetings(plan)[0]?.day ?
 /** Returns the day of the next meeting on the weekday that most planned meetings have. In a tie, the later one wins. */
 export function usualDayOf(plan: Plan): string {
   const days = plannedMeetings(plan).flatMap(({ day }) => day || []);
-  const byWeekday = new Map<number, string[]>();
-  for (const day of days) addToGroup(byWeekday, weekdayOf(day), day);
+  const byWeekday = Map.groupBy(days, (day) => weekdayOf(day));
   return [...byWeekday.values()].toSorted((a, b) => a.length - b.length).at(-1)?.[0] ?? nextDayOf(plan);
 }
 

@@ -1,7 +1,7 @@
 // Finds the conflict copies among a season's Markdown files, and merges one into its original where that is safe.
 import { diffComm } from "node-diff3";
 import { isMap, isSeq, parseDocument } from "yaml";
-import { addToGroup, uniqueBy } from "#base/maps";
+import { uniqueBy } from "#base/maps";
 import {
   byOriginality,
   copyDepth,
@@ -86,8 +86,7 @@ export function findSeasonCopies(files: readonly SessionFile[]): readonly Season
     const original = isConflictCopy(copy.fileName) && byName.get(originalName(copy.fileName));
     return original ? { copy, original } : [];
   });
-  const byId = new Map<string, SessionFile[]>();
-  for (const file of files) addToGroup(byId, idIn(file), file);
+  const byId = Map.groupBy(files, idIn);
   const confirmed = [...byId].flatMap(([id, claimants]) => {
     const looksLikeCopy = id === "" ? isCopyWithoutId : isCopyWithSameId;
     return groupCopies(

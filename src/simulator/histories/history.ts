@@ -1,6 +1,5 @@
 // Defines a history: client operations with their invocation and response times, each identified by its index.
 import { formatWith } from "#base/format-number";
-import { addToGroup } from "#base/maps";
 import { objectOperationKinds, type JsonValue } from "#simulator/kernel/client-history";
 
 export type { JsonValue } from "#simulator/kernel/client-history";
@@ -67,13 +66,8 @@ export const responseTime = (operation: Operation): number =>
 
 /** Groups the operations that did not fail by process, in invocation order. */
 export function groupByProcess(history: History): ReadonlyMap<string, readonly number[]> {
-  const sessions = new Map<string, number[]>();
-  for (const index of invocationOrder(history)) {
-    const { process, status } = history[index] as Operation;
-    if (status === "fail") continue;
-    addToGroup(sessions, process, index);
-  }
-  return sessions;
+  const indices = invocationOrder(history).filter((index) => (history[index] as Operation).status !== "fail");
+  return Map.groupBy(indices, (index) => (history[index] as Operation).process);
 }
 
 /** Returns all indices in invocation order, breaking ties by index. */

@@ -3,7 +3,6 @@ import * as vscode from "vscode";
 import { type Public, publicSession } from "#reading/publishing/privacy";
 import { baseName } from "../platform/files";
 import { browseFiles } from "../platform/own-computer";
-import { addToGroup } from "#base/maps";
 import type { Note, NoteKind } from "#reading/model/note";
 import { libraryNotes } from "../notes/library-notes";
 import { hypothesisFiles } from "#reading/notes/hypothesis-file";
@@ -268,8 +267,7 @@ async function importFrom(services: FeatureServices, subject: unknown, uri: vsco
     throw new Error(vscode.l10n.t("No annotations found in {0}.", vscode.workspace.asRelativePath(uri)));
   let added = 0;
   let duplicates = 0;
-  const groups = new Map<string, ImportedNote[]>();
-  for (const note of annotations.notes) addToGroup(groups, `${note.season}/${note.session}`, note);
+  const groups = Map.groupBy(annotations.notes, ({ season, session }) => `${season}/${session}`);
   // Every question comes before the first write, so that cancelling imports nothing.
   const batches: (readonly [SessionEntry, readonly ImportedNote[]])[] = [];
   for (const group of groups.values()) {

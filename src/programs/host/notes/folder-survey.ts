@@ -88,9 +88,8 @@ export class FolderSurvey {
   /** In lower case, since some file systems ignore it. */
   #paths = new Set<string>();
   #hasSearched = false;
-  #resolveUsable = (): void => {};
   /** Resolves when a first search that takes long has read all but the vault's own files. */
-  readonly #usable = new Promise<void>((resolve) => void (this.#resolveUsable = resolve));
+  readonly #usable = Promise.withResolvers<void>();
   readonly #queue = new Queue();
   /** A search that is queued and has not started, which further requests can share. */
   #nextSearch: Promise<void> | undefined;
@@ -104,7 +103,7 @@ export class FolderSurvey {
   /** Resolves once the survey has caught up with every change that it has been told of. */
   get settled(): Promise<void> {
     const settled = this.#queue.settled();
-    return this.#hasSearched ? settled : Promise.race([settled, this.#usable]);
+    return this.#hasSearched ? settled : Promise.race([settled, this.#usable.promise]);
   }
 
   /** Whether any anchors list notes whose file is gone. */
@@ -216,7 +215,7 @@ export class FolderSurvey {
     const isSlow = await Promise.race([others, this.#hasSearched ? others : impatience()]);
     if (isSlow) {
       this.#pair();
-      this.#resolveUsable();
+      this.#usable.resolve();
       await others;
     }
     this.#hasSearched = true;

@@ -8,7 +8,7 @@ import { pathReadings } from "#reading/path/steps";
 import { standaloneSeasonName } from "../library/built-in-sessions";
 import { allSessions, type Catalogue, type SessionEntry, workspaceFirst } from "../library/catalogue";
 import type { SessionLibrary } from "../library/library";
-import { type ListedPaper, ownsIdIn } from "../library/papers/paper-list";
+import { ownsIdIn } from "../library/papers/paper-list";
 import { type OwnedFile, ownedFiles } from "./file-owners";
 import type { AnnotatedSession, NotesFile } from "./note-index";
 import type { NoteStore } from "./note-store";
@@ -33,8 +33,10 @@ export async function libraryNotes(store: NoteStore, library: SessionLibrary): P
   const entries = allSessions(workspaceFirst(catalogue));
   const lists = await store.index.notesOfEach(entries);
   const uris = new Set(entries.map(({ uri }) => uri));
-  const papers = new Map<string, ListedPaper[]>();
-  for (const { pdf } of entries) if (pdf) addToGroup(papers, pdf.id, pdf);
+  const papers = Map.groupBy(
+    entries.flatMap(({ pdf }) => pdf ?? []),
+    ({ id }) => id,
+  );
   const files = await ownedFiles(
     store.index,
     library,

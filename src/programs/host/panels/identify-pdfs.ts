@@ -140,9 +140,8 @@ async function openPdfPage(
     // The work goes on while the user looks at another tab.
     { ...resources.options(), retainContextWhenHidden: true },
   );
-  let settle = (): void => {};
-  const started = new Promise<void>((resolve) => (settle = resolve));
-  const handlers = { ...resourceHandlers(resources.extensionUri), ready: settle };
+  const { promise: started, resolve: settle } = Promise.withResolvers<void>();
+  const handlers = { ...resourceHandlers(resources.extensionUri), ready: () => settle() };
   const link = new PageConnection(panel, {
     serves: identifyHostContract,
     handlers,

@@ -2,7 +2,7 @@
 // text whenever anything in the document changes, such as a note's draft or a frame of the simulation.
 //
 // For the same reason, no ancestor of a text layer may have a custom property that depends on the layout.
-import { addToGroup, getOrInsert } from "#base/maps";
+import { getOrInsert } from "#base/maps";
 import { shareBefore } from "#reading/papers/text/letter-places";
 import { batched } from "../platform/batched";
 import { boxStyle, htmlElement } from "../platform/html-element";
@@ -62,11 +62,10 @@ export class PageHighlights {
   }
 
   #paint(name: string, ranges: readonly AbstractRange[], priority: number): readonly AbstractRange[] {
-    const byPage = new Map<Element | undefined, AbstractRange[]>();
-    for (const range of ranges) {
-      const sheet = range.startContainer.parentElement?.closest(".page");
-      addToGroup(byPage, sheet && this.#scroller.contains(sheet) ? sheet : undefined, range);
-    }
+    const byPage = Map.groupBy(ranges, ({ startContainer }) => {
+      const sheet = startContainer.parentElement?.closest(".page");
+      return sheet && this.#scroller.contains(sheet) ? sheet : undefined;
+    });
     for (const sheet of new Set([...this.#pages.keys(), ...byPage.keys()]))
       if (sheet) this.#setMarks(sheet, name, byPage.get(sheet) ?? [], priority);
     this.refresh();

@@ -14,8 +14,7 @@ let spare: Promise<PdfWorker> | undefined;
 
 async function start(): Promise<PdfWorker> {
   const { source } = await importWithRetry(() => import("./pdf-worker-source"));
-  let fail: (error: Error) => void;
-  const failure = new Promise<never>((_, reject) => (fail = reject));
+  const { promise: failure, reject: fail } = Promise.withResolvers<never>();
   failure.catch(ignoring("nobody may be waiting yet"));
   try {
     return { ...startWorker(source, () => fail(failed())), failure };

@@ -14,14 +14,13 @@ export function connectToPage<Serves extends RpcContract, Calls extends RpcContr
   endpoint: Endpoint<Serves, Calls>,
   state: Pick<Transport, "getState" | "setState">,
 ): RpcPeer<Serves, Calls> {
-  let listen: (listener: (message: unknown) => void) => void;
   // Messages wait here until the page's script has loaded.
-  const page = new Promise<(message: unknown) => void>((resolve) => (listen = resolve));
+  const { promise: page, resolve: listen } = Promise.withResolvers<(message: unknown) => void>();
   const peer = new RpcPeer({ ...endpoint, log, post: (message) => void page.then((deliver) => deliver(message)) });
   setSiteTransport({
     ...state,
     postMessage: (message) => queueMicrotask(() => void peer.receive(message)),
-    onMessage: (listener) => listen(listener),
+    onMessage: listen,
   });
   return peer;
 }

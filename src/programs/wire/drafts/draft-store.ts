@@ -33,9 +33,9 @@ export class DraftStore {
   readonly #removed = new Set<string>();
   #state: DraftsState = { drafts: [] };
   #clock = 0;
-  #markOpened = (): void => {};
+  readonly #opening = Promise.withResolvers<void>();
   /** Resolves once the stored drafts have been loaded. */
-  readonly opened = new Promise<void>((resolve) => (this.#markOpened = resolve));
+  readonly opened = this.#opening.promise;
 
   constructor(write: WriteRecord) {
     this.#write = write;
@@ -44,7 +44,7 @@ export class DraftStore {
   /** Loads the stored records, keeping whatever was typed while they were being read. */
   open(stored: readonly DraftRecord[]): void {
     this.#load([...stored, ...[...this.#fields.values()].flatMap(({ records }) => records)]);
-    this.#markOpened();
+    this.#opening.resolve();
   }
 
   /** Takes in another tab's changes. Note editors and their pending changes stay with the tab that has them open. */

@@ -1,7 +1,6 @@
 // Expands a calendar's events (RFC 5545). Every event yields an occurrence, or is named in the warning of one.
 import ICAL from "ical.js";
 import { errorMessage } from "#base/errors";
-import { addToGroup } from "#base/maps";
 import { endlessSeriesMax, seriesMax } from "../limits";
 import { type CalendarEvent, isSameTime, type Timing, timingOf } from "./calendar-syntax";
 
@@ -14,8 +13,7 @@ export interface Occurrence extends Timing {
 
 /** Yields lazily, so that the caller's limit on sessions also bounds the work. */
 export function* occurrencesIn(events: readonly CalendarEvent[]): Generator<Occurrence> {
-  const byUid = new Map<unknown, CalendarEvent[]>();
-  for (const event of events) addToGroup(byUid, event.uid || event, event);
+  const byUid = Map.groupBy(events, (event) => event.uid || event);
   for (const related of byUid.values()) {
     const latest = related.map((event) => related.find((other) => supersedes(other, event, related)) ?? event);
     const current = related.filter((event, at) => latest[at] === event);

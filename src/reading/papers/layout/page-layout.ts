@@ -1,5 +1,5 @@
 // Measures a paper's type area and columns, and tells its running text from the text within figures and tables.
-import { addToGroup, memoize } from "#base/maps";
+import { memoize } from "#base/maps";
 import { dominantTextStyle, isNextLine, linesByPage, type PaperLine } from "../text/lines";
 
 export interface PageLayout {
@@ -20,8 +20,7 @@ export const bottomOf = ({ top, height }: PaperLine): number => top - 1.25 * hei
 export const isScanned = memoize((lines: readonly PaperLine[]): boolean => {
   const body = dominantTextStyle(lines).height;
   const long = lines.filter(({ text, height }) => text.length > 30 && Math.abs(height - body) < 0.15 * body);
-  const sizes = new Map<number, PaperLine[]>();
-  for (const line of long) addToGroup(sizes, Math.round(10 * line.height), line);
+  const sizes = Map.groupBy(long, ({ height }) => Math.round(10 * height));
   return (
     [...sizes.values()].filter(({ length }) => length > 0.015 * long.length).length > 3 ||
     hasPagesInOtherSizes(long, body)

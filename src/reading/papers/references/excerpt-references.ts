@@ -1,5 +1,4 @@
 // Finds the words that cite an equation or a statement. The PDF's own link decides which one is meant, if there is one.
-import { addToGroup } from "#base/maps";
 import { escapeRegExp } from "#base/text";
 import type { TextSpan } from "../../anchors/searchable-text";
 import { equationNumber, findEquations } from "../structure/equations";
@@ -132,8 +131,7 @@ export function findExcerptReferences(
   links: readonly InternalLink[],
 ): readonly ExcerptReference[] {
   const all = [...findStatements(paper), ...findEquations(paper)];
-  const byNumber = new Map<string, Excerpt[]>();
-  for (const each of all) addToGroup(byNumber, each.number, each);
+  const byNumber = Map.groupBy(all, ({ number }) => number);
   const startOf = ({ line: { page, pieces } }: Excerpt): number =>
     paper.offsetOf({ page, piece: pieces[0], offset: 0 });
   const endOf = ({ line: { page, pieces } }: Excerpt): number =>

@@ -1,5 +1,5 @@
 // Groups a page's text pieces into lines, from which headings, captions and references are recognised.
-import { addToGroup, memoize } from "#base/maps";
+import { memoize } from "#base/maps";
 import { sum } from "#base/numbers";
 import { attachAccents } from "./accents";
 import { normalizeGlyphs, type TextPiece } from "./text-piece";
@@ -119,11 +119,8 @@ export const dominantTextStyle = memoize((lines: readonly PaperLine[]): TextStyl
     });
 });
 
-export function linesByPage(lines: readonly PaperLine[]): ReadonlyMap<number, readonly PaperLine[]> {
-  const pages = new Map<number, PaperLine[]>();
-  for (const line of lines) addToGroup(pages, line.page, line);
-  return pages;
-}
+export const linesByPage = (lines: readonly PaperLine[]): ReadonlyMap<number, readonly PaperLine[]> =>
+  Map.groupBy(lines, ({ page }) => page);
 
 /** Whether `line` is set directly below `previous`, at normal line spacing and in the same column. */
 export function isNextLine(previous: PaperLine | undefined, line: PaperLine): boolean {

@@ -1,6 +1,5 @@
 // Indexes one object's subhistory (Herlihy and Wing 1990, §2) for a search: the operations pending at each response,
 // and the groups of indeterminate ones. The search uses typed arrays and refers to operations by their position here.
-import { addToGroup } from "#base/maps";
 import { invocationOrder, type History, type Operation, responseTime } from "../history";
 import { valueRead, valueWritten } from "../models/sources";
 import { compileOperation, type CompiledOperation, type StateInterner, type StateTransition } from "../specification";
@@ -238,11 +237,5 @@ function backToBackPredecessors(operations: readonly Operation[]): Int32Array {
 }
 
 /** Groups operations by object, in invocation order. */
-export function groupByObject(history: History): ReadonlyMap<string, readonly number[]> {
-  const groups = new Map<string, number[]>();
-  for (const index of invocationOrder(history)) {
-    const { object } = history[index] as Operation;
-    addToGroup(groups, object, index);
-  }
-  return groups;
-}
+export const groupByObject = (history: History): ReadonlyMap<string, readonly number[]> =>
+  Map.groupBy(invocationOrder(history), (index) => (history[index] as Operation).object);

@@ -1,5 +1,4 @@
 // Chooses and places the labels of the space-time diagram's arrows, without collisions.
-import { addToGroup } from "#base/maps";
 import type { Box, Point, Rect } from "../draw/geometry";
 import { placeLabel, spaceAmong } from "../draw/labels";
 import { distanceToSegment, segmentCrossesBox } from "../draw/segments";
@@ -25,13 +24,10 @@ export function arrowLabels(
   highlighted: ReadonlySet<number>,
   index: Pick<RunIndex, "sentBy">,
 ): readonly ArrowLabel[] {
-  const groups = new Map<string, MessageArrow[]>();
-  for (const arrow of layout.arrows) {
-    const { term, detail } = presenter.message(arrow.packet.message);
-    const own = highlighted.has(arrow.packet.id) ? arrow.packet.id : "";
-    const key = JSON.stringify([index.sentBy(arrow.packet.id) ?? -1, term, detail, own]);
-    addToGroup(groups, key, arrow);
-  }
+  const groups = Map.groupBy(layout.arrows, ({ packet: { id, message } }) => {
+    const { term, detail } = presenter.message(message);
+    return JSON.stringify([index.sentBy(id) ?? -1, term, detail, highlighted.has(id) ? id : ""]);
+  });
   const isHighlighted = ([first]: readonly MessageArrow[]): number => Number(highlighted.has(first?.packet.id ?? -1));
   // Omit a label that a line would cross or that is closer to another arrow, unless its arrow is highlighted.
   const crossings = (label: ArrowLabel): number => {

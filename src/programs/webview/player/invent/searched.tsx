@@ -1,6 +1,5 @@
 // Says what the checker searched when it found no attack, and which rules the user never had to invent.
 import type { JSX } from "preact";
-import { addToGroup } from "#base/maps";
 import { formatCount, joinList } from "#base/text";
 import { flawsOf, promiseIn } from "#simulator/lab-kit/invent/design";
 import { type Game, isInvented, keptRemedy } from "#simulator/lab-kit/invent/game";
@@ -23,8 +22,7 @@ const caveatOf = (lab: Lab, { setup, property }: AttackSearch): string | undefin
 
 export function Searched({ lab, game, searches, presenter }: SearchedProps): JSX.Element {
   const say = (text: string): string => applyVocabulary(text, presenter);
-  const promises = new Map<string, AttackSearch[]>();
-  for (const search of searches) addToGroup(promises, promiseIn(lab, search.setup, search.property), search);
+  const promises = Map.groupBy(searches, ({ setup, property }) => promiseIn(lab, setup, property));
   const caveats = [...new Set(searches.flatMap((search) => caveatOf(lab, search) ?? []))];
   const parameters = searches[0]?.setup.parameters ?? {};
   const abandoned = keptRemedy(lab, game)?.off ?? [];

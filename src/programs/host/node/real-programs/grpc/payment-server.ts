@@ -28,10 +28,7 @@ interface PaymentServer {
  */
 export function paymentServer(call: GrpcDemoCall): PaymentServer {
   const server = new Server();
-  let resolveArrived = (): void => {};
-  const arrived = new Promise<void>((resolve) => {
-    resolveArrived = resolve;
-  });
+  const { promise: arrived, resolve: resolveArrived } = Promise.withResolvers<void>();
   let attempts = 0;
   const unary: handleUnaryCall<string, string> = (_, respond) => {
     attempts++;

@@ -72,3 +72,10 @@ export const withFullStop = (text: string): string => (/[.?!…][”’")]?$/.te
 export const indentOf = (line: string): number => line.replaceAll("\t", "    ").search(/\S|$/);
 
 export const withoutFragment = (url: string): string => url.replace(/#.*/s, "");
+
+/** Returns the index of every occurrence of `part`, which must not be empty. Occurrences may overlap. */
+export function indexesOf(text: string, part: string): readonly number[] {
+  const found: number[] = [];
+  for (let at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + 1)) found.push(at);
+  return found;
+}

@@ -54,6 +54,9 @@ export const userLabProblemSchema = z.object({
   hasHung: z.optional(z.boolean()),
 });
 
+/** A `SourceError` as data. The path is relative to the simulation's folder. */
+export type UserLabProblem = Readonly<z.infer<typeof userLabProblemSchema>>;
+
 /** The requests that both the extension and a website handle. */
 export const labCoreContract = {
   /** Returns a workspace simulation's code. Rejects if it does not compile or may not run. */

@@ -5,6 +5,7 @@ import { parsePaperLocation } from "../papers/references/location";
 import { canonicalSectionNumber } from "../papers/structure/numerals";
 import type { Session } from "../model/session";
 import type { ReadStep } from "./path";
+import { compareNumbers } from "../papers/books/section-ranges";
 
 const passagesMax = 4;
 
@@ -49,7 +50,3 @@ const inNumberOrder = memoize((steps: readonly ReadStep[]) =>
 );
 
 /** Created on first use. `localeCompare` with options would create one for every comparison. */
-let collator: Intl.Collator | undefined;
-
-const compareNumbers = (one: string, other: string): number =>
-  (collator ??= new Intl.Collator("en", { numeric: true })).compare(one, other);

@@ -1,6 +1,7 @@
 // Finds every occurrence of a few words in a paper, with their exact extent. Only letters and digits are compared,
 // because extraction garbles spacing, hyphens and punctuation.
 import { uniqueBy } from "#base/maps";
+import { indexesOf } from "#base/text";
 import { lettersOf } from "../papers/quotations/quotations";
 import type { TextSpan } from "../anchors/searchable-text";
 import type { PassageFinder } from "../papers/quotations/passages";
@@ -41,12 +42,6 @@ const asScanned = (letters: string): string => letters.replaceAll(/[1i]/g, "l").
 function indexText(text: string): IndexedText {
   const letters = lettersIn(text);
   return { ...letters, text, asScanned: asScanned(letters.letters) };
-}
-
-function indexesOf(text: string, part: string): readonly number[] {
-  const found: number[] = [];
-  for (let at = text.indexOf(part); at >= 0; at = text.indexOf(part, at + 1)) found.push(at);
-  return found;
 }
 
 export class FragmentFinder {

@@ -1,10 +1,6 @@
 // A hook that tracks an element's size.
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-
-interface Size {
-  readonly width: number;
-  readonly height: number;
-}
+import type { Size } from "#simulator/views/draw/geometry";
 
 export function useSize<E extends HTMLElement>(initial: Size): [{ current: E | null }, Size] {
   const ref = useRef<E>(null);

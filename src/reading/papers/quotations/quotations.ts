@@ -1,5 +1,6 @@
 // Finds the quotations in a guide, and looks them up in a paper. Only letters and digits are compared, because
 // extraction garbles spacing, hyphens and punctuation.
+import { indexesOf } from "#base/text";
 
 export interface Span {
   readonly start: number;
@@ -137,24 +138,18 @@ export class QuotationFinder {
   }
 
   #matches(part: string): readonly Span[] {
-    const whole = this.#indexesOf(part).map((start) => ({ start, end: start + part.length }));
+    const whole = indexesOf(this.#letters, part).map((start) => ({ start, end: start + part.length }));
     if (whole.length > 0) return whole;
     // The sentence may break off at the end of one line, and resume at the start of a later one.
     for (let cut = 1; cut < part.length; cut++) {
-      const heads = this.#indexesOf(part.slice(0, cut));
+      const heads = indexesOf(this.#letters, part.slice(0, cut));
       if (heads.length === 0) break;
-      const tails = this.#indexesOf(part.slice(cut)).filter((at) => this.#lineStarts.has(at));
+      const tails = indexesOf(this.#letters, part.slice(cut)).filter((at) => this.#lineStarts.has(at));
       for (const start of heads.filter((at) => this.#lineStarts.has(at + cut))) {
         const tail = tails.find((at) => at - start - cut >= interruptionMin && at - start <= gapMax);
         if (tail !== undefined) return [{ start, end: tail + part.length - cut }];
       }
     }
     return [];
-  }
-
-  #indexesOf(part: string): readonly number[] {
-    const found: number[] = [];
-    for (let at = this.#letters.indexOf(part); at >= 0; at = this.#letters.indexOf(part, at + 1)) found.push(at);
-    return found;
   }
 }

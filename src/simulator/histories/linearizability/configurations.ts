@@ -1,6 +1,7 @@
 // The visited set of a linearizability search. Each configuration is a row of words: the next response, the object's
 // state, a bit for each linearized pending operation, and a count for each group of indeterminate ones. A configuration
 // that has used fewer indeterminate operations dominates, and replaces, an otherwise equal one.
+import { doubled } from "#base/typed-arrays";
 
 /** The number of words before the pending bits: the next response and the state. */
 const headerWords = 2;
@@ -133,10 +134,4 @@ export class ConfigurationTable {
       this.#buckets[bucket] = id;
     }
   }
-}
-
-function doubled(words: Int32Array): Int32Array {
-  const larger = new Int32Array(2 * words.length);
-  larger.set(words);
-  return larger;
 }

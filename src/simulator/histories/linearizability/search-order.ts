@@ -1,6 +1,7 @@
 // The general linearizability search for one object. A configuration consists of the next response, the object's state
 // and the pending operations already linearized. Breadth-first and depth-first search take turns, because neither is
 // faster on every history.
+import { doubled } from "#base/typed-arrays";
 import { ConfigurationTable } from "./configurations";
 import type { Subhistory, IndeterminateGroup } from "./subhistory";
 import type { StateTransition } from "../specification";
@@ -283,11 +284,7 @@ class Searcher {
       this.#stack.push(id);
       return;
     }
-    if (id >= this.#queueLinks.length) {
-      const larger = new Int32Array(2 * this.#queueLinks.length);
-      larger.set(this.#queueLinks);
-      this.#queueLinks = larger;
-    }
+    if (id >= this.#queueLinks.length) this.#queueLinks = doubled(this.#queueLinks);
     this.#queueLinks[id] = -1;
     const last = this.#queueTails[at] as number;
     // If the queue has been emptied, `#queueHeads` is -1 and `#queueTails` is stale.

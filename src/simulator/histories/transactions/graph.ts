@@ -1,6 +1,7 @@
 // The dependency graph of transactions. Nodes from `transactionCount` upwards are junctions: auxiliary nodes that let
 // one edge reach many targets.
 import { forEachStrongComponent } from "#base/strong-components";
+import { doubled } from "#base/typed-arrays";
 import type { OrderingEdge } from "../verdict";
 
 /** Edge kinds: ww, wr and rw dependencies (Adya, "Weak consistency", 1999, §4.4), real time, and junction edges. */
@@ -106,12 +107,6 @@ export class DependencyGraph {
     }
     return result;
   }
-}
-
-function doubled(list: Int32Array): Int32Array<ArrayBuffer> {
-  const larger = new Int32Array(2 * list.length);
-  larger.set(list);
-  return larger;
 }
 
 /** Visits the strongly connected components in reverse topological order. */

@@ -1,16 +1,7 @@
 // Diagnostics for the workspace's simulations. Each shows only one problem, since the first often causes the others.
 import * as vscode from "vscode";
-import type { SourcePosition } from "#simulator/lab-kit/source-error";
+import type { UserLabProblem } from "#programs/wire/lab";
 import { toDiagnostic } from "../../platform/diagnostic";
-
-export interface UserLabProblem {
-  /** The error message. */
-  readonly reason: string;
-  /** The path is relative to the simulation's folder. */
-  readonly place?: SourcePosition | undefined;
-  /** Whether the simulation had to be stopped for good. */
-  readonly hasHung?: boolean | undefined;
-}
 
 export class UserLabDiagnostics implements vscode.Disposable {
   readonly #collection = vscode.languages.createDiagnosticCollection("idsrg-simulations");

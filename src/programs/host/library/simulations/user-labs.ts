@@ -10,6 +10,7 @@ import { decodeText } from "#reading/decode-text";
 import { uneditedFlag } from "#reading/remarks/simulation-id";
 import { guideFileName } from "#reading/session/guide-folder";
 import { ignoring } from "#programs/wire/failures";
+import type { UserLabProblem } from "#programs/wire/lab";
 import type { UserLabCode } from "#programs/wire/user-lab-code";
 import { Queue } from "#programs/wire/queue";
 import type { StateStore } from "../progress";
@@ -18,7 +19,7 @@ import { areOwnFiles, refuseLink } from "./own-code";
 import { builtInLabs, indexLabs, knownLabs, type LabIndex } from "./known-labs";
 import { lazy } from "../../platform/lazy";
 import { watchInWorkspace } from "../../platform/watch-file";
-import { type UserLabProblem, UserLabDiagnostics } from "./user-lab-diagnostics";
+import { UserLabDiagnostics } from "./user-lab-diagnostics";
 
 export const labsFolder = "labs";
 const sessionsFolder = "sessions";

@@ -2,7 +2,7 @@
 // uses the simulations' descriptions and never loads their code.
 import * as vscode from "vscode";
 import type { LabDescription } from "#simulations/descriptions";
-import { labHostContract, labPageContract } from "#programs/wire/lab";
+import { labHostContract, labPageContract, type UserLabProblem } from "#programs/wire/lab";
 import { languageModelContract, languageModelPageContract } from "#programs/wire/language-model";
 import type { UserLabCode } from "#programs/wire/user-lab-code";
 import type { RpcResult } from "#programs/wire/rpc";
@@ -12,7 +12,6 @@ import { untrustedWorkspaceMessage } from "../../library/simulations/user-labs";
 import { PageConnection } from "../../platform/page-connection";
 import { type PanelResources, readPrerendered } from "../../platform/panel-resources";
 import { showMessageInPanel } from "../../platform/message-panel";
-import type { UserLabProblem } from "../../library/simulations/user-lab-diagnostics";
 import { LanguageModels } from "../paper/language-models";
 import { RealProgramRunner } from "./real-programs";
 import { isWorkspaceLab, type LabHandlerDependencies, labHandlers } from "./lab-handlers";

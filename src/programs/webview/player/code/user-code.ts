@@ -1,14 +1,15 @@
 // Tries the code of a workspace simulation in a worker, reports the outcome to the host, and loads it.
+import type { UserLabProblem } from "#programs/wire/lab";
 import type { CompiledScript } from "#simulator/lab-kit/public/kit";
 import { compiledScriptName } from "#simulator/lab-kit/source-error";
 import type { UserLab } from "#simulator/lab-kit/user-lab";
 import type { UserLabCode } from "#programs/wire/user-lab-code";
 import { importBundle } from "../../platform/import-with-retry";
 import { startWorker } from "../../platform/start-worker";
-import { toTrialProblem, type TrialProblem } from "./trial-problem";
+import { toTrialProblem } from "./trial-problem";
 import type { TrialMessage } from "./trial-worker";
 
-export type CompiledDraft = { readonly code: UserLabCode } | { readonly problem: TrialProblem };
+export type CompiledDraft = { readonly code: UserLabCode } | { readonly problem: UserLabProblem };
 
 /** The host calls that this module needs. */
 export interface UserLabPort {
@@ -16,7 +17,7 @@ export interface UserLabPort {
   /** Only a session's page in the editor has this. */
   compile?(lab: string, text: string): Promise<CompiledDraft>;
   /** Reports the outcome of trying a version of the user's code. */
-  ran?(report: { readonly lab: string; readonly version: number; readonly problem: TrialProblem | null }): void;
+  ran?(report: { readonly lab: string; readonly version: number; readonly problem: UserLabProblem | null }): void;
 }
 
 /** The part of the engine used here, and the engine's source text for workers. */
@@ -74,13 +75,13 @@ async function scriptOf({ code, isTrusted }: UserLabCode): Promise<CompiledScrip
 export async function runUserCode(own: UserLabCode, engine: Engine, port: UserLabPort): Promise<UserLab> {
   const { lab, version } = own;
   const { kind, problem } = await runTrialInWorker(await workerScript(own, engine.text, "runTrial"), patienceFor(own));
-  const report = (found: TrialProblem | undefined): void => port.ran?.({ lab, version, problem: found ?? null });
+  const report = (found: UserLabProblem | undefined): void => port.ran?.({ lab, version, problem: found ?? null });
   report(problem);
   if (kind === "fails") throw new Error(describeProblem(problem));
   return engine.timeLimitedLab(lab, await scriptOf(own), (error) => report(toTrialProblem(error, true)));
 }
 
-export function describeProblem(problem: TrialProblem | undefined): string {
+export function describeProblem(problem: UserLabProblem | undefined): string {
   if (!problem) return "The simulation does not run.";
   const { reason, place } = problem;
   const sentence = /[.!?]$/.test(reason) ? reason : `${reason}.`;

@@ -1,11 +1,14 @@
 // Checks our Reed–Solomon code against the npm build of the Rust crate reed-solomon-erasure.
+import { readFileSync } from "node:fs";
+import { createRequire } from "node:module";
 import { ReedSolomonErasure } from "@digitaldefiance/reed-solomon-erasure.wasm";
 import { assert, integer, nat, property, record } from "fast-check";
 import { describe, expect, it } from "vitest";
 import { encodeParity, reconstructBlock, reedSolomonCode } from "#simulations/protocols/f4/reed-solomon";
-import { erasureLibrary } from "./erasure-library";
 
-const library = erasureLibrary();
+// The package's loader looks for this file in the wrong directory.
+const wasm = createRequire(import.meta.url).resolve("@digitaldefiance/reed-solomon-erasure.wasm/wasm");
+const library = ReedSolomonErasure.fromBytes(readFileSync(wasm));
 const stripe = record({
   data: integer({ min: 1, max: 12 }),
   parity: integer({ min: 1, max: 6 }),

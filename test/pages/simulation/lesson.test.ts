@@ -2,9 +2,11 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { cursor, eventually, simulationBeside } from "#test/e2e/panels";
+import { MainThread } from "#test/editor/main-thread";
 import { takePicture } from "#test/editor/picture";
 import { step } from "#test/editor/step";
 import { WAIT_MS } from "#test/editor/timeouts";
+import { restyledElements } from "#test/editor/trace";
 import { wear } from "../player/colours";
 import { findings } from "../findings";
 import { type EditorOptions, startEditor } from "../joined";
@@ -254,4 +256,21 @@ test.each([
   await expect.poll(pressNext, { timeout: 3 * WAIT_MS }).toBe(1);
   const stored = await page.evaluate((name) => JSON.parse(localStorage[name]) as [string][], key);
   expect(stored.map(([mark]) => mark).toSorted()).toEqual(["concluded", "finished"]);
+});
+
+test("a change to a guide's text restyles only itself, beside a lesson too", async () => {
+  const page = await openLesson("paxos");
+  await articleIn(page).locator(".turn-suggestion").first().waitFor();
+  expect(await page.locator(".scene-bars").evaluate((bars) => getComputedStyle(bars).visibility)).toBe("hidden");
+  const thread = await MainThread.of(page);
+  await thread.quiet();
+  const inserting = await thread.trace(async () => {
+    await page.locator(".article .body").evaluate((body) => body.querySelector("p")!.append(new Image(0, 0)));
+    await thread.nextFrame();
+  });
+  expect(restyledElements(inserting)).toSatisfy((count: number) => count > 0 && count < 30);
+
+  await articleIn(page).locator(".turn-suggestion").first().press("Escape");
+  await simulationBeside(page).waitFor({ state: "detached" });
+  expect(await page.locator(".scene-bars").evaluate((bars) => getComputedStyle(bars).visibility)).toBe("visible");
 });

@@ -72,7 +72,15 @@ function placeColumn(page: Element, pane: Pane): void {
   // The text below would otherwise take the place of a long article, as if the reader had scrolled on.
   if (left && isReadingRun() && left.getBoundingClientRect().top < 0) left.scrollIntoView({ behavior: "instant" });
   column?.remove();
-  pane.report({ column: entry?.appendChild(htmlElement("div", { className: COLUMN })) });
+  const placed = entry?.appendChild(htmlElement("div", { className: COLUMN }));
+  if (placed) new MutationObserver(() => markArticle(page)).observe(placed, { childList: true });
+  markArticle(page);
+  pane.report({ column: placed });
+}
+
+/** With `:has()` in place of this class, every change to the text would restyle all of it. */
+function markArticle(page: Element): void {
+  page.classList.toggle("with-run-article", page.querySelector(`.${COLUMN} > *`) !== null);
 }
 
 /** Call this whenever the pane's run or the text has changed. */

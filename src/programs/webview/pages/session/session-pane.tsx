@@ -47,10 +47,14 @@ export function SessionPane({ store, actions, userLabEvents }: Props): JSX.Eleme
   );
 }
 
-export const loadRunView = (): Promise<typeof RunBundle> => importWithRetry(() => import("./run-view"));
+/** Once the bundle is here, a run need not wait a frame for it. */
+let runBundle: typeof RunBundle | undefined;
+
+export const loadRunView = async (): Promise<typeof RunBundle> =>
+  (runBundle ??= await importWithRetry(() => import("./run-view")));
 
 function LazyRun(props: RunBundle.RunProps): JSX.Element | null {
-  const { value: loaded, error } = useLoaded(loadRunView);
+  const { value: loaded = runBundle, error } = useLoaded(loadRunView);
   if (error !== undefined) return <Alert kind="banner" text={error} />;
   return loaded ? <loaded.RunView key={props.run.id} {...props} /> : null;
 }

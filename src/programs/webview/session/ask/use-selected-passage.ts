@@ -13,12 +13,19 @@ export function useSelectedPassage(
 ): readonly [Passage | undefined, () => void] {
   const [passage, setPassage] = useState<Passage>();
   useEffect(() => {
-    const follow = (): void => {
+    const unmounted = new AbortController();
+    const { signal } = unmounted;
+    const update = (): void => {
       if (!holder()?.contains(document.activeElement)) setPassage(paper?.notes.selectedText());
     };
-    follow();
-    document.addEventListener("selectionchange", follow);
-    return () => document.removeEventListener("selectionchange", follow);
+    // Quoting a passage searches the whole paper, which is too slow for every move of a drag.
+    const follow = (): void => {
+      if (!document.body.matches(":active")) return update();
+      for (const type of ["pointerup", "pointercancel"]) addEventListener(type, update, { once: true, signal });
+    };
+    update();
+    document.addEventListener("selectionchange", follow, { signal });
+    return () => unmounted.abort();
   }, [paper]);
   return [passage, () => setPassage(undefined)];
 }

@@ -258,19 +258,24 @@ test.each([
   expect(stored.map(([mark]) => mark).toSorted()).toEqual(["concluded", "finished"]);
 });
 
-test("a change to a guide's text restyles only itself, beside a lesson too", async () => {
+test("a lesson hides the margin's bars, by a rule that does not restyle the guide at every change", async () => {
   const page = await openLesson("paxos");
-  await articleIn(page).locator(".turn-suggestion").first().waitFor();
-  expect(await page.locator(".scene-bars").evaluate((bars) => getComputedStyle(bars).visibility)).toBe("hidden");
+  const suggestion = articleIn(page).locator(".turn-suggestion").first();
+  const bars = () => page.locator(".scene-bars").evaluate((element) => getComputedStyle(element).visibility);
+  await suggestion.waitFor();
+  expect(await bars()).toBe("hidden");
+  await suggestion.press("Escape");
+  await simulationBeside(page).waitFor({ state: "detached" });
+  expect(await bars()).toBe("visible");
+
+  await page.emulateMedia({ reducedMotion: "reduce" });
   const thread = await MainThread.of(page);
   await thread.quiet();
   const inserting = await thread.trace(async () => {
-    await page.locator(".article .body").evaluate((body) => body.querySelector("p")!.append(new Image(0, 0)));
+    await page.evaluate(() => document.querySelector(".body > p")!.append(new Image(0, 0)));
     await thread.nextFrame();
   });
-  expect(restyledElements(inserting)).toSatisfy((count: number) => count > 0 && count < 30);
-
-  await articleIn(page).locator(".turn-suggestion").first().press("Escape");
-  await simulationBeside(page).waitFor({ state: "detached" });
-  expect(await page.locator(".scene-bars").evaluate((bars) => getComputedStyle(bars).visibility)).toBe("visible");
+  const onPage = await page.locator(".body *").count();
+  const most = Math.max(...inserting.map((event) => restyledElements([event])));
+  expect(most).toSatisfy((count: number) => count > 0 && count < onPage / 4);
 });

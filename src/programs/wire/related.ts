@@ -18,6 +18,7 @@ const textsSchema = z.readonly(
       text: z.string(),
       source: z.string(),
       link: z.optional(z.object({ session: maybeText, anchor: maybeText })),
+      lab: maybeText,
     }),
   ),
 );

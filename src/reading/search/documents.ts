@@ -70,8 +70,10 @@ export interface StepText extends PaperPart {
   readonly anchor: string;
   readonly title: string;
   readonly text: string;
-  /** Set for a remark: its first paragraph, and the words that it quotes from the paper. */
-  readonly remark?: { readonly lead: string; readonly quotation: string } | undefined;
+  /** Set for a remark: its first paragraph, the words that it quotes from the paper, and its picture's simulation. */
+  readonly remark?:
+    | { readonly lead: string; readonly quotation: string; readonly lab?: string | undefined }
+    | undefined;
   /** The document id of the run that illustrates it. */
   readonly run?: string | undefined;
 }

@@ -30,6 +30,8 @@ export interface RelatedText extends Pick<RankedText, "kind" | "title" | "text">
   readonly source: string;
   /** Absent for an idea that no guide teaches. */
   readonly link?: TextLink | undefined;
+  /** The simulation that a remark shows. The remark must not be sent to a model if that is private. */
+  readonly lab?: string | undefined;
 }
 
 export interface Related {
@@ -124,13 +126,14 @@ export function relatedFinder(sources: RelatedSources, reading: string | undefin
   };
 }
 
-const asRelated = ({ kind, title, lead, text, source, link }: Candidate): RelatedText => ({
+const asRelated = ({ kind, title, lead, text, source, link, lab }: Candidate): RelatedText => ({
   kind,
   title: withoutSectionNumber(title),
   lead: withoutDragging(lead),
   text: withoutDragging(text),
   source,
   link,
+  lab,
 });
 
 /** Drops the invitations to handle a picture, because a related text is shown without its picture. */
@@ -146,6 +149,7 @@ function candidatesIn(
     ...text,
     source: sourceOf(session, document),
     link: linkTo(anchorOf(document, page), document),
+    lab: document.remark?.lab,
   }));
 }
 

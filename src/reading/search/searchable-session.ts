@@ -10,6 +10,7 @@ import { remarksSourceOf } from "../session/remarks-file";
 import { checkSteps, mainReadings, readSteps, readyStep } from "../path/steps";
 import { quotationOf, type Remarks } from "../remarks/remark";
 import type { LabPlace } from "../model/lab-place";
+import { labOf } from "../model/scene";
 import { withReferencedLabs } from "../model/referenced-labs";
 import { withoutComments } from "../publishing/comments";
 import type { PlanStep, Reading, Session } from "../model/session";
@@ -139,7 +140,11 @@ const remarkTexts = ({ readings }: Session, remarksOn: (reading: string) => Rema
         text: [text, ...symbols.map(({ term, meaning }) => `${term}: ${meaning}.`)].join(" "),
         reading: reading.id,
         section: sectionOf(plan.find((each) => each.id === step)?.planned),
-        remark: { lead: collapseWhitespace(lineOfText(paragraphs[0] ?? "")), quotation: quotationOf(fragments) },
+        remark: {
+          lead: collapseWhitespace(lineOfText(paragraphs[0] ?? "")),
+          quotation: quotationOf(fragments),
+          lab: labOf(scene.cue),
+        },
         run: scene.cue.kind === "run" ? runId(scene.cue.target) : undefined,
       }));
     });

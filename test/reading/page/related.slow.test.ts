@@ -45,6 +45,11 @@ it("gives a remark with its first paragraph, its label and its anchor, and ten t
   expect([context.length, context[0]]).toEqual([10, items[0]]);
 });
 
+it("names the simulation that a remark shows, so that a private one's remarks can be withheld", () => {
+  const { context } = onSpanner({ question: "why wait before abdicating?", selection: "", section: "4.1.1" });
+  expect(context[0]?.lab).toBe("timestamps");
+});
+
 it("takes the subject from the selection when the question has none", () => {
   expect(titles("what is this?", "wound-wait", "4.2.1")[0]).toBe("What is wound-wait?");
   expect(titles("", "wound-wait", "4.2.1")[0]).toBe("What is wound-wait?");

@@ -1,7 +1,8 @@
 // The answer pane, with the real notes and a stand-in for the editor: what it sends, and where it saves the answer.
 import { render } from "preact";
-import { expect, test } from "vitest";
-import { turnsIn, withAnswer, withFollowUp } from "#reading/model/asked-question";
+import { describe, expect, test, vi } from "vitest";
+import { turnsIn, withAnswer, withFollowUp, withQuestion } from "#reading/model/asked-question";
+import { PassageFinder } from "#reading/papers/quotations/passages";
 import { NoteService } from "#programs/webview/notes/note-service";
 import { visibleNotes } from "#programs/webview/notes/notes-state";
 import { Pane } from "#programs/webview/pane/pane";
@@ -12,11 +13,18 @@ import { PageConversations } from "#programs/webview/pages/session/page-conversa
 import { passageOf } from "#programs/webview/session/ask/answer-source";
 import { consentKeyOf } from "#programs/webview/session/ask/consent";
 import { openQuestion } from "#programs/webview/session/ask/question";
+import { writeSimulation } from "#programs/webview/session/ask/simulation";
 import { browserNotes } from "#programs/webview/site/browser-notes";
 import type { Note } from "#programs/wire/note";
+import { tandemPdf } from "#test/support/drafted-simulation";
+import { textOf } from "#test/support/papers/read-pdf";
 import { fake } from "#test/support/stand-in/fake";
 import { MemoryStorage, openTab } from "../drafts/memory-storage";
 import { control, controlNames, focusedName, openUser, settle } from "../user";
+
+vi.mock("#programs/webview/session/ask/director-in-worker", () => ({
+  directorInWorker: () => async () => ({ title: "", text: "A run." }),
+}));
 
 let lastId = 0;
 const noteOf = (fields: Partial<Note>): Note => ({
@@ -31,7 +39,12 @@ const noteOf = (fields: Partial<Note>): Note => ({
 });
 const answered = (question: string, text = "It expires."): string => withAnswer(question, { model: "Oracle", text });
 
-function openSession(notes: readonly Note[], verdict = {}, paper?: unknown) {
+interface Stored {
+  readonly commentary?: unknown;
+  readonly related?: readonly unknown[];
+}
+
+function openSession(notes: readonly Note[], verdict = {}, paper?: unknown, { commentary, related = [] }: Stored = {}) {
   const copied: string[] = [];
   const clipboard = { writeText: async (text: string) => void copied.push(text) };
   const user = openUser("", { navigator: { platform: "Linux", clipboard } });
@@ -48,6 +61,8 @@ function openSession(notes: readonly Note[], verdict = {}, paper?: unknown) {
   const models = [{ id: "oracle", name: "Oracle", vendor: "stand-in", maxInputTokens: 100_000 }];
   const handlers: Record<string, (params: { paper: string; id: string; messages: { text: string }[] }) => unknown> = {
     isPrivateQuestion: () => ({ isPrivate: false, ...verdict }),
+    commentary: () => ({ commentary }),
+    editorLanguage: () => ({}),
     languageModels: ({ paper }) => ({ models, allowed: consents.get(paper) }),
     allowModel: ({ paper, id }) => consents.set(paper, id),
     askModel: ({ messages }) => sent.push(messages.map(({ text }) => text).join()),
@@ -63,7 +78,7 @@ function openSession(notes: readonly Note[], verdict = {}, paper?: unknown) {
     notesView: { positionOf: () => undefined },
     pane: sessionPane,
     papers: { loads: createStore(papers, (state) => state), open: async () => ({ paper }) },
-    call: async () => ({ items: [], context: [] }),
+    call: async () => ({ items: [], context: related }),
     editor: async (name: string, params: never) => handlers[name]?.(params),
   };
   const open = async (note: Note, sends = true, session = "one", title = "Leases"): Promise<HTMLElement> => {
@@ -85,6 +100,7 @@ function openSession(notes: readonly Note[], verdict = {}, paper?: unknown) {
     act,
     open,
     copied,
+    host,
     models,
     papers,
     sent,
@@ -142,6 +158,79 @@ test("the rules of a private simulation are neither on the menu nor among the of
   await page.act(allow);
   expect(page.sent).toEqual([expect.not.stringMatching(/zq/i)]);
 });
+
+const passages = new PassageFinder(await textOf(tandemPdf()));
+
+describe.each([false, true])(
+  "what was stored about a simulation is withheld if that is now private: %s",
+  (isPrivate) => {
+    const cue = { kind: "run", target: { lab: "own", scenario: "normal" } };
+    const remark = {
+      id: "first",
+      isDrafted: true,
+      scene: { cue, headline: "ZqHeadline", switches: [] },
+      fragments: [{ words: "A theatre" }],
+      text: "ZqText",
+      simulation: { lab: "own", summary: "ZqSummary", details: [] },
+    };
+    const citation = { reading: "island", page: "1", quotation: "" };
+    const markersIn = (sent: readonly string[]): readonly string[] =>
+      [...new Set(sent.join().match(/Zq\w+/g))].toSorted();
+    const expected = (...markers: string[]): readonly string[] => (isPrivate ? [] : markers);
+
+    function openPaper(notes: readonly Note[], related: readonly unknown[] = []) {
+      enableUserLabs({ codeOf: async (lab) => ({ lab, version: 1, code: "", isPrivate }) });
+      const state = {
+        file: { kind: "shown" },
+        content: { passages, pdf: { fingerprints: [] } },
+        names: { labelOf: String },
+        assumed: { found: [] },
+        stated: { rules: [{ lab: "own", id: "wait", title: "Waits", statement: "It waits." }] },
+        remarks: { current: { remark } },
+      };
+      const paperNotes = { locationOf: () => ({ kind: "page", page: 1 }), hasCrop: () => false };
+      const paper = { state, store: createStore(state, () => state), notes: paperNotes };
+      return openSession(notes, {}, paper, { commentary: { remarks: { remarks: [remark] } }, related });
+    }
+
+    async function ask(body: string, related: readonly unknown[] = []): Promise<readonly string[]> {
+      const note = noteOf({ citation, body });
+      const page = openPaper([note], related);
+      await page.open(note);
+      await vi.waitFor(() => control(allow));
+      await page.act(allow);
+      expect(page.sent).toHaveLength(1);
+      return markersIn(page.sent);
+    }
+
+    test("its summary, from the request for another simulation", async () => {
+      const { host, sent } = openPaper([]);
+      const path = { session: "one", readings: [], related: [], scenes: [] };
+      writeSimulation({ host, path, reading: { id: "island", steps: [] } } as never);
+      const { conversation } = host.conversations.simulations.state.get("island")!;
+      await vi.waitFor(() => expect(conversation.state.phase.kind).toBe("consent"), 20_000);
+      conversation.dispatch({ kind: "allow", model: "oracle" });
+      await vi.waitFor(() => expect(sent).toHaveLength(1));
+      expect(markersIn(sent)).toEqual(expected("ZqSummary"));
+    });
+
+    test("its remarks, from a question's menu, page and related texts", async () => {
+      const related = [{ title: "Shared", text: "ZqRelated", lab: "own" }];
+      expect(await ask("Why?", related)).toEqual(expected("ZqHeadline", "ZqRelated", "ZqText"));
+    });
+
+    const fence = (lab: string): string => `\`\`\`lab\nlab: ${lab}\n\`\`\``;
+
+    test.each([
+      ["is about its run", answered(withQuestion("", "Why?", fence("own")), "ZqAnswer.")],
+      ["has directed its run", answered("Why?", `ZqAnswer.\n\n${fence("own")}`)],
+      ["shows its rule", answered("Why?", "ZqAnswer.\n\n**Picture:** rule-own-wait")],
+    ])("an earlier answer that %s", async (_, body) => {
+      const markers = await ask(withQuestion(body, "And here?", fence("paxos")));
+      expect(markers.includes("ZqAnswer")).toBe(!isPrivate);
+    });
+  },
+);
 
 test.each(["Why? %%Zq%%", withFollowUp(answered("Why?", "It expires. <!-- Zq -->"), "When?")])(
   "nothing is sent for %j",

@@ -1,12 +1,11 @@
 // What an answer can draw on: the reading that its question is about, with its PDF, remarks and rules.
 import { type AnswerPicture, type OfferedRule, pictureMenu } from "#reading/ask/pictures";
 import { type Evidence, findEvidence } from "#reading/ask/evidence";
-import type { RequestParts } from "#reading/ask/request";
 import { type OfferSources, offerSimulations, type SimulationOffer } from "#reading/ask/simulation-offers";
 import { scenarioIds, studyIds } from "#simulations/descriptions";
 import { labOf } from "#reading/model/scene";
 import { type LocatedRemark, locateRemarks } from "#reading/remarks/locate-remarks";
-import type { Remarks } from "#reading/remarks/remark";
+import type { Remark, Remarks } from "#reading/remarks/remark";
 import type { Citation } from "#reading/model/note";
 import { isSharedQuestionId } from "#reading/model/point-header";
 import { citedSection } from "#reading/papers/quotations/cited-section";
@@ -98,7 +97,7 @@ const ownRemarks = async (reading: string, { editor }: PathHost): Promise<Remark
   (await editor?.("commentary", { reading }))?.commentary?.remarks;
 
 /** Returns the drafted remark that a question may well be about: its passage's or, on a whole page, the pane's. */
-export function remarkOn(note: Note, { drafted, viewer, pdf }: AnswerSource): RequestParts["remark"] {
+export function remarkOn(note: Note, { drafted, viewer, pdf }: AnswerSource): Remark | undefined {
   const location = note.citation && viewer?.notes.locationOf(note);
   if (!drafted || !pdf || !location) return undefined;
   const asked = location.kind === "passage" && pdf.passages.findOnPage(location.quote, location.page ?? 1);
@@ -106,7 +105,7 @@ export function remarkOn(note: Note, { drafted, viewer, pdf }: AnswerSource): Re
   const { remark } =
     (location.kind === "page" ? viewer?.state.remarks?.current : locateRemarks(drafted, pdf.passages).find(overlaps)) ??
     {};
-  return remark?.isDrafted && !remark.isPrivate ? { title: remark.scene.headline, text: remark.text } : undefined;
+  return remark?.isDrafted && !remark.isPrivate ? remark : undefined;
 }
 
 export async function loadSource(

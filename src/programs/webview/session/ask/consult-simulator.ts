@@ -16,6 +16,7 @@ import type { Casts } from "#reading/model/scene";
 import { hasPrivateMarks } from "#reading/publishing/privacy";
 import { ignoring } from "#programs/wire/failures";
 import type { LabTarget } from "#programs/wire/run";
+import { withoutPrivateLabs } from "./private-labs";
 import { readFence, writeFence } from "./run-fence";
 
 /** Rejects if the simulation cannot be loaded, throws or takes too long. */
@@ -47,7 +48,7 @@ export class Simulator {
 
   async consult({ fence, offers: offersFor, casts: guideCasts }: Subject, direction: Direction): Promise<Consulted> {
     const run = fence === undefined ? undefined : readFence(fence)?.target;
-    const offers = await this.withoutPrivate(await offersFor(run?.lab), ({ lab }) => lab);
+    const offers = await withoutPrivateLabs(this.isPrivate, await offersFor(run?.lab), ({ lab }) => [lab]);
     const castsOf = (lab: string): Casts => (lab === run?.lab ? (run.casts ?? {}) : guideCasts);
     const described = offers.find(({ isDescribed }) => isDescribed);
     const [description, onScreen] = await Promise.all([
@@ -80,14 +81,6 @@ export class Simulator {
     }).catch((error: unknown): DirectorResult => ({ title: "", text: errorMessage(error) }));
     const fenced = played && { fence: writeFence(played, directedCaption(title, offer.isPlain), casts), stepCount };
     return { simulations, direction: withReport(direction, lab, text, fenced) };
-  }
-
-  /** Omits the items that come from a private simulation, or from one whose source cannot be read. */
-  async withoutPrivate<Item>(items: readonly Item[], labOf: (item: Item) => string | undefined): Promise<Item[]> {
-    const labs = [...new Set(items.map(labOf))].filter((lab) => lab !== undefined);
-    const verdicts = await Promise.all(labs.map((lab) => this.isPrivate(lab).catch(() => true)));
-    const withheld = new Set<string | undefined>(labs.filter((_, at) => verdicts[at]));
-    return items.filter((item) => !withheld.has(labOf(item)));
   }
 
   #cached(lab: string, request: DirectorRequest): Promise<DirectorResult> {

@@ -9,7 +9,7 @@ import { readSavedReply } from "#reading/ask/saved-reply";
 import type { Crop, Prepared } from "#reading/ask/task";
 import { findTurn, markTurn } from "#reading/ask/turn-mark";
 import { blankQuestion, lastTurnIn, literalText, turnsIn, withQuestion } from "#reading/model/asked-question";
-import { castsFor } from "#reading/model/scene";
+import { castsFor, labOf } from "#reading/model/scene";
 import { itemNamed } from "#reading/papers/references/mentions";
 import { floatsCitedIn } from "#reading/papers/references/reference";
 import type { Path } from "#reading/path/path";
@@ -30,6 +30,7 @@ import { Conversation } from "./conversation";
 import type { MapStore } from "./conversations";
 import { drawCrops } from "./crops";
 import { directorInWorker, type LabLoader } from "./director-in-worker";
+import { labsOfPicture, labsOfTurn, withoutPrivateLabs } from "./private-labs";
 import { QuestionNote } from "./question-note";
 import { askedFence, namesRun, subjectFence } from "./run-fence";
 
@@ -201,7 +202,7 @@ export class Question implements Thread {
       return { kind: "private" };
     }
     if (question === undefined) return { kind: "review", text: written };
-    const [source, { context: related }, { language } = {}] = await Promise.all([
+    const [source, { context }, { language } = {}] = await Promise.all([
       this.source(),
       this.related(question),
       editor?.("editorLanguage", {}),
@@ -213,27 +214,29 @@ export class Question implements Thread {
       { fence, offers: (lab) => source.simulations(question, lab), casts: castsFor(this.path, this.reading) },
       progress,
     );
-    const pictures = await this.#simulator.withoutPrivate(source.menu, (each) =>
-      each.kind === "rule" ? each.rule.lab : undefined,
-    );
+    const nearby = remarkOn(note, source);
+    const [pictures, related, [shown], publicTurns] = await Promise.all([
+      withoutPrivateLabs(isPrivateLab, source.menu, labsOfPicture),
+      withoutPrivateLabs(isPrivateLab, context, ({ lab }) => [lab]),
+      withoutPrivateLabs(isPrivateLab, nearby ? [nearby] : [], ({ scene }) => [labOf(scene.cue)]),
+      withoutPrivateLabs(isPrivateLab, turns.slice(0, index), (_, at) => labsOfTurn(turns, at, source.menu)),
+    ]);
     // A rule's picture would replace the run in question, which a script can continue without the rule.
     const menu = pictures.filter(
       ({ kind, description }) => !verdict?.ownRules?.includes(description) && (fence === undefined || kind !== "rule"),
     );
-    const earlier = turns
-      .slice(0, index)
-      .flatMap(({ question: before, answer: saved }) =>
-        saved && !isRefusal(literalText(saved.text))
-          ? { question: this.#asked(before) ?? before.replace(/\n.*/s, ""), reply: readSavedReply(saved.text) }
-          : [],
-      );
+    const earlier = publicTurns.flatMap(({ question: before, answer: saved }) =>
+      saved && !isRefusal(literalText(saved.text))
+        ? { question: this.#asked(before) ?? before.replace(/\n.*/s, ""), reply: readSavedReply(saved.text) }
+        : [],
+    );
     const paper = pdf && { text: pdf.passages.paper, labels: pdf.labels };
     const quoted = passageOf(note, this.path);
     const passage = verdict?.isOnOwnProse || hasPrivateMarks(quoted) ? "" : quoted;
     // An area's caption names the figure that the area already shows.
     const naming = note.citation?.area ? [question] : [question, passage];
     const crops = this.#crops(source, [...naming, ...earlier.map((turn) => turn.question).toReversed()]);
-    const remark = remarkOn(note, source);
+    const remark = shown && { title: shown.scene.headline, text: shown.text };
     const parts = { title, paper, menu, related, page, passage, crops, language, remark, earlier, question };
     const cite =
       pdf &&

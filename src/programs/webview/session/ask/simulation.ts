@@ -7,10 +7,12 @@ import type { TextSpan } from "#reading/anchors/searchable-text";
 import { lineOfText } from "#reading/anchors/page-words";
 import { importWithRetry } from "../../platform/import-with-retry";
 import { createStore } from "../../platform/store";
+import { isPrivateLab } from "../../player/code/lab-code";
 import { announceUnseen } from "../../ui/status";
 import { Conversation } from "./conversation";
 import type { SimulationStatus, SimulationWork } from "./conversations";
 import { drawCrops } from "./crops";
+import { withoutPrivateLabs } from "./private-labs";
 import { type PaperTaskProps, loadTaskPaper } from "./task-paper";
 
 interface Options {
@@ -34,7 +36,8 @@ export function writeSimulation(props: PaperTaskProps, { route = "usual", passag
     paper = await loadTaskPaper(props);
     if (!paper) return { kind: "private" };
     const { prepareSimulation, checkDraftedLab } = await importWithRetry(() => import("./prepare-simulation"));
-    const reports = paper.remarks.flatMap(({ remark }) => remark.simulation ?? []);
+    const stored = paper.remarks.flatMap(({ remark }) => remark.simulation ?? []);
+    const reports = await withoutPrivateLabs(isPrivateLab, stored, ({ lab }) => [lab]);
     const simulated = uniqueBy(reports, ({ lab }) => lab).map(({ summary }) => lineOfText(summary));
     return prepareSimulation({ ...paper, passage, simulated }, progress, (job) => {
       status.dispatch({ check: { stage: "loading", states: 0 } });

@@ -21,6 +21,8 @@ async function runCommand(lab: string, options: EditorOptions) {
   return { editor, window };
 }
 
+/** The static copy is also absent before the document has been parsed. */
+const untilLive = (page: Page) => page.locator("body:not(:has(#first-paint)) .player").waitFor();
 const articleIn = (page: Page) => page.locator(".run-column:not(.first-paint)");
 const paragraphsIn = (page: Page) => articleIn(page).locator("p").allTextContents();
 
@@ -39,7 +41,7 @@ test("a keyboard follows a lesson through a wrong answer, and a reload keeps the
   const page = await window.activeTab.loaded();
   await page.emulateMedia({ reducedMotion: "reduce" });
   await wear(page, "Dark Modern");
-  await page.locator("#first-paint").waitFor({ state: "detached" });
+  await untilLive(page);
   await articleIn(page).getByRole("button", { name: "Make the album private" }).focus();
   await page.keyboard.press("Enter");
   const rest = ["108", "Go back to Ann’s write", "Its start", "Above 108", "Correct B1’s clock", "8 ms"];
@@ -184,9 +186,34 @@ async function openLesson(lab: string, options: EditorOptions = {}): Promise<Pag
   const { window } = await runCommand(lab, { viewport, ...options });
   const page = await window.activeTab.loaded();
   await page.emulateMedia({ reducedMotion: "reduce" });
-  await page.locator("#first-paint").waitFor({ state: "detached" });
+  await untilLive(page);
   return page;
 }
+
+/** Opens Spanner's lesson at its static copy. `release` lets the scripts load. */
+async function openFirstPaint() {
+  const { promise: released, resolve: release } = Promise.withResolvers<void>();
+  const prepare = (opening: Page) => opening.route("**/*.js", (route) => released.then(() => route.fallback()));
+  const { window } = await runCommand("spanner", { viewport, prepare });
+  return { page: await window.activeTab.loaded(), release };
+}
+
+test("a click on the static article makes the lesson's first move", async () => {
+  const { page, release } = await openFirstPaint();
+  await page.getByRole("button", { name: "Make the album private" }).click();
+  release();
+  await eventually(() => articleIn(page).getByRole("button", { name: "108", exact: true }).count()).toBe(1);
+});
+
+test("a press on the static copy that lasts until the player is live counts", async () => {
+  const { page, release } = await openFirstPaint();
+  await page.getByRole("button", { name: "Break it" }).hover();
+  await page.mouse.down();
+  release();
+  await page.locator("#screen .player").waitFor();
+  await page.mouse.up();
+  await eventually(() => page.locator("#screen .acts [aria-current]").textContent()).toBe("Break it");
+});
 
 test("the player's keys step through a lesson while the focus is in the text", async () => {
   const page = await openLesson("spanner");

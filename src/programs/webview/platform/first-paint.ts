@@ -13,11 +13,19 @@ export async function untilReleased(): Promise<void> {
   while (document.querySelector("#first-paint:active, .first-paint:active")) await nextTask();
 }
 
+/** The pane renders its run, or an error, some frames after the run's code has loaded. */
+async function untilRunShown(): Promise<void> {
+  const emptyPane = "#screen .simulation-beside:not(:has(.simulation-body > *, [role=alert]))";
+  while (document.querySelector("#first-paint .simulation-beside") && document.querySelector(emptyPane))
+    await nextTask();
+}
+
 /** Call this once the live page has its data. Keeps the focus, and repeats the clicks that were held back. */
 export async function takeOver(): Promise<void> {
   const copy: FirstPaint | null = document.getElementById("first-paint");
   if (!copy) return;
   await nextTask();
+  await untilRunShown();
   await untilReleased();
   const focused = document.activeElement;
   copy.remove();
@@ -48,5 +56,10 @@ function liveControl(control: Element): HTMLElement | undefined {
   const candidates = [...document.querySelectorAll<HTMLElement>(control.localName)].filter((other) =>
     control.isConnected ? other === control : replaces(other),
   );
-  return candidates.find(({ textContent }) => textContent === control.textContent) ?? candidates[0];
+  return (
+    candidates.find(({ textContent }) => textContent === control.textContent) ??
+    // A finished act's label has a suffix.
+    candidates.find(({ textContent }) => textContent.startsWith(control.textContent)) ??
+    (candidates.length === 1 ? candidates[0] : undefined)
+  );
 }

@@ -69,9 +69,7 @@ export async function siteCommand(options: OptionValues, folders: readonly strin
   } else if (objection === undefined && existsSync(".git") && !existsSync(workflowPath)) {
     console.log("To deploy the site to GitHub Pages on every push, run this command again with --workflow.");
   }
-  // A new audience has changed the seasons' files since they were read.
-  const seasons = audience ? await publisher.readFolders(folders) : site.seasons;
-  for (const message of await publisher.keepOutOfGit(seasons)) console.error(message);
+  for (const message of await publisher.keepOutOfGit(site.seasons)) console.error(message);
   // The server keeps the process running.
   console.log(
     serve ? `Preview: ${(await startPreviewServer(out)).url} (Ctrl+C to stop)` : "To preview it, add --serve.",

@@ -18,6 +18,7 @@ import { redactSeason } from "#programs/site/check/private-text";
 import { createLabRegistry } from "#programs/site/read/read-labs";
 import { readSeasonFolder } from "#programs/site/read/read-season-folder";
 import { keepOutOfGit } from "#programs/site/write/repository";
+import { projectRoot } from "#test/editor/paths";
 
 function repository() {
   const root = mkdtempSync(join(tmpdir(), "private-details-"));
@@ -262,6 +263,18 @@ it.each(["import", "publication"])("moves an existing season once, at its next %
   expect(await run()).not.toContain("moved");
   expect(await club.import(sheet)).toContain("already up to date");
 });
+
+it("moves an internal season's calls in the command that makes its site public", async () => {
+  const club = repository();
+  club.write("season.md", "---\nid: club\ntitle: Club\ngroup: Club\naudience: internal\n---\n");
+  await club.import(row(`Attic,${call}`, "Room,Zoom"));
+  expect(club.read("1-leases.md")).toContain(call);
+  const args = [join(projectRoot, "dist/cli.js"), "site", club.folder, "--out", "site", "--audience", "public"];
+  execFileSync(process.execPath, args, { cwd: club.root, stdio: "pipe" });
+  expect(club.read("season.md")).toContain("audience: public");
+  expect(club.read("1-leases.md")).not.toContain(call);
+  expect(club.read(details)).toContain(call);
+}, 120_000);
 
 it("moves nothing while a file is unsaved, or is not UTF-8", async () => {
   const club = await storedWhole();

@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { splitAtFormulas, texOf, typedFormulas } from "#reading/markdown/quoted-formulas";
 import type { Citation } from "#reading/model/note";
+import { importWithRetry } from "../platform/import-with-retry";
 import { useLoaded } from "../ui/use-loaded";
 
 interface Props {
@@ -23,7 +24,7 @@ export const QuotedWords = ({ words, citation }: Props): JSX.Element => (
 /** Shows the source until the typesetter has loaded, and if the formula is invalid. */
 function InlineFormula({ source }: { readonly source: string }): JSX.Element {
   const { value: formula } = useLoaded(
-    async () => (await import("#reading/markdown/formula")).renderFormula(texOf(source), false),
+    async () => (await importWithRetry(() => import("#reading/markdown/formula"))).renderFormula(texOf(source), false),
     source,
   );
   return formula?.kind === "formula" ? <span dangerouslySetInnerHTML={{ __html: formula.html }} /> : <>{source}</>;

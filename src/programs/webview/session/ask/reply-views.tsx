@@ -4,6 +4,7 @@ import { beyondLabel } from "#reading/ask/reply";
 import { byItem, type ReplyBlock } from "#reading/ask/reply-blocks";
 import { type Inline, wordsOf } from "#reading/ask/reply-inlines";
 import { withCurlyQuotes } from "#reading/markdown/escape";
+import { importWithRetry } from "../../platform/import-with-retry";
 import { useLoaded } from "../../ui/use-loaded";
 
 interface Props {
@@ -95,7 +96,7 @@ export function InlineView({ kind, text }: Inline): JSX.Element {
 /** Shows the source until the typesetter has loaded, and if the formula is invalid. */
 function Formula({ tex, isDisplayed }: { readonly tex: string; readonly isDisplayed: boolean }): JSX.Element {
   const { value: formula } = useLoaded(
-    async () => (await import("#reading/markdown/formula")).renderFormula(tex, isDisplayed),
+    async () => (await importWithRetry(() => import("#reading/markdown/formula"))).renderFormula(tex, isDisplayed),
     tex,
   );
   return formula?.kind === "formula" ? <span dangerouslySetInnerHTML={{ __html: formula.html }} /> : <code>{tex}</code>;

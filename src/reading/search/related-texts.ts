@@ -129,16 +129,12 @@ export function relatedFinder(sources: RelatedSources, reading: string | undefin
 const asRelated = ({ kind, title, lead, text, source, link, lab }: Candidate): RelatedText => ({
   kind,
   title: withoutSectionNumber(title),
-  lead: withoutDragging(lead),
-  text: withoutDragging(text),
+  lead,
+  text,
   source,
   link,
   lab,
 });
-
-/** Drops the invitations to handle a picture, because a related text is shown without its picture. */
-const withoutDragging = (text: string): string =>
-  text.replaceAll(/(?<=^|[.?!] )(?:Now d|D)rag .*?[.?!](?: |$)/g, "").trim() || text;
 
 function candidatesIn(
   { session, page }: IndexedGuide,

@@ -113,9 +113,10 @@ it("gives a model the guide to a paper that the question names, and no idea that
   ).toEqual([]);
 });
 
-it("leaves out an invitation to handle the picture", () => {
+it("keeps an invitation to handle the picture, to which its link leads", () => {
   const [remark] = onSpanner({ question: "Why keep old versions of the data?", selection: "", section: "1" }).items;
-  expect(remark?.lead).toMatch(/^So that you can read .* its own timestamp\.$/);
+  expect(remark?.lead).toMatch(/^So that you can read .* its own timestamp\. Drag the read along the line\.$/);
+  expect(remark?.link?.anchor).toMatch(/^section-step-read-corbett-spanner-/);
 });
 
 it("shows a reader the session's own prose, but offers a model only its remarks", () => {

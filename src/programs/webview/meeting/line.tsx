@@ -154,7 +154,7 @@ export function Line({ meeting }: { readonly meeting: Meeting }): JSX.Element {
 }
 
 function placeholderOf({ isOverview, isPreparing, stop, source }: Meeting, isCounting: boolean): string {
-  if (isOverview && isPreparing) return "Type a point for your talk, or paste the chat’s questions";
+  if (isOverview && isPreparing) return "Type a point for your talk";
   if (isOverview) return "Paste the chat’s questions here, or type one";
   if (isCounting) return "Type the three counts, such as “4 2 1”";
   if (stop.kind === "recap") return "More minutes, or “To do: a task”";

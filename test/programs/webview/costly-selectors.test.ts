@@ -29,9 +29,11 @@ it("no selector styles arbitrary elements within a `:has()`", () => {
   expect(
     matching(/:has\(.* (\*\)?|:where\(:not\(:first-child\)\))$/).filter((each) => !/:has\([^()]*\*\)$/.test(each)),
   ).toEqual([]);
+  expect(matching(/:has\(.*\) (> )?:not\([^()]*\)$/)).toEqual([]);
 });
 
-it("no `:has()` is anchored on the root or the body, which every change to the page would then restyle", () => {
+it("no `:has()` is anchored on the body or on a whole guide, which every change to it would then restyle", () => {
   expect(matching(/^body\b/)).not.toEqual([]);
   expect(matching(/(^|[ (])(html|body|:root)(?![\w-])(\S|, )*:has\(/)).toEqual([]);
+  expect(matching(/\.(article|page|body)(?![\w-])\S*:has\((?!> )/)).toEqual([]);
 });

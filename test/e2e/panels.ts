@@ -113,17 +113,6 @@ export async function openNotesView(page: Page): Promise<void> {
   }).toBe(true);
 }
 
-/** Unfolds Summer 2021, which starts folded in a group's folder. The tree renders only visible rows. */
-export async function showSummer(page: Page): Promise<void> {
-  await openSidebar(page);
-  const view = page.locator(".part.sidebar .pane").first();
-  await view.getByRole("tree").first().hover();
-  await view.getByRole("tree").first().press("Home");
-  await view.locator(".monaco-tree-sticky-container:not(.empty)").waitFor({ state: "detached" });
-  await unfold(row(page, "Summer 2021"));
-  await row(page, SESSION_2).waitFor();
-}
-
 /** Returns a session's frame once its script has run. */
 export async function readerFrame(page: Page, title = SESSION_2): Promise<Frame> {
   const frame = await webviewFrame(page, `.masthead h1:text-is(${JSON.stringify(title)})`);

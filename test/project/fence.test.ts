@@ -41,7 +41,7 @@ const banned: readonly Ban[] = [
     layers: ["programs/host"],
     name: /(?<![.\w])(document|window)\.(?:createElement|querySelector|body|addEventListener)/,
     why: "the host has no page",
-    // Generates the webview's one-line bootstrap script as a string.
+    // Generates the webview's bootstrap scripts as strings.
     except: "src/programs/host/platform/webview-html.ts",
   },
   {

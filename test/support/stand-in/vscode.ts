@@ -162,7 +162,6 @@ export const window = withDefaults({
   ...createPrompts(world),
 });
 
-export const DecorationRangeBehavior = { ClosedClosed: 1 };
 
 export const commands = withDefaults({
   getCommands: async () => world.commands,

@@ -135,6 +135,7 @@ describe("the store", () => {
 
   it.each([
     [undefined, ["Burst", "Landmark", "Recent", "Now"]],
+    ["all", ["Burst", "Landmark", "Recent", "Now"]],
     ["misspelt", ["Burst", "Landmark", "Recent", "Now"]],
     ["landmarks", ["Landmark", "Recent", "Now"]],
     ["safe", ["Recent", "Now"]],

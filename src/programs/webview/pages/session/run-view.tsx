@@ -10,7 +10,7 @@ import { withStoredRun } from "../../pane/stored-runs";
 import { guessStore } from "../../session/discussion/guesses";
 import { createStore, type ReadableStore, useSelected, useStore } from "../../platform/store";
 import { describeProblem } from "../../player/code/user-code";
-import { PaneOptions } from "../../player/frame/options-menu";
+import { ExtraRunOptions } from "../../player/frame/options-menu";
 import { TextColumn } from "../../player/frame/text-column";
 import { breakpoints } from "../../ui/breakpoints";
 import { useMediaQuery } from "../../ui/use-media-query";
@@ -114,13 +114,13 @@ function Run(props: RunProps): JSX.Element {
         <UserLabBar {...page} />
       </div>
       <div class="simulation-body" ref={body}>
-        <PaneOptions.Provider value={props.isPublic ? [] : [{ title: addToTalkLabel, choose: addRun }]}>
+        <ExtraRunOptions.Provider value={props.isPublic ? [] : [{ title: addToTalkLabel, choose: addRun }]}>
           <SimulationPage
             {...page}
             ask={props.isPublic ? undefined : session.askAboutRun}
             inPane={{ observe, guesses, ...(showCited && { openPaper: showCited }) }}
           />
-        </PaneOptions.Provider>
+        </ExtraRunOptions.Provider>
       </div>
     </>
   );

@@ -9,7 +9,7 @@ import { Popover } from "../../ui/popover";
 export type RenderOption = (label: string, choose: () => void) => JSX.Element;
 
 /** The entries that a session's pane adds to the menu. */
-export const PaneOptions = createContext<readonly MenuItem[]>([]);
+export const ExtraRunOptions = createContext<readonly MenuItem[]>([]);
 
 /** Shows the options in a popup. It closes on a click or focus outside, so that it never covers the focused element. */
 export function OptionsMenu({
@@ -18,7 +18,7 @@ export function OptionsMenu({
   readonly children: (option: RenderOption) => ComponentChildren;
 }): JSX.Element {
   const [open, setOpen] = useState(false);
-  const fromPane = useContext(PaneOptions);
+  const fromPane = useContext(ExtraRunOptions);
   const button = useRef<HTMLButtonElement>(null);
   const close = (): void => {
     setOpen(false);

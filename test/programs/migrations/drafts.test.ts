@@ -5,7 +5,7 @@ import { Drafts } from "#programs/host/notes/drafts";
 import { releasedHostDrafts } from "#programs/migrations/host-drafts";
 import { recoverAllDrafts } from "#programs/webview/notes/compat/recover-drafts";
 import { DraftJournal } from "#programs/webview/platform/draft-journal";
-import { MemoryFolder, MemoryStorage, openTab } from "../webview/drafts/memory-storage";
+import { MemoryFolder, MemoryStorage, openTab } from "../webview/notes/memory-storage";
 
 const released = JSON.parse(readFileSync(new URL("released.json", import.meta.url), "utf8")) as {
   readonly localStorage: Readonly<Record<string, string>>;

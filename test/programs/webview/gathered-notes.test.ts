@@ -3,7 +3,7 @@ import { expect, it, onTestFinished, vi } from "vitest";
 import { type AddedNote, inverseChange } from "#reading/notes/note-change";
 import { browserNotes } from "#programs/webview/site/browser-notes";
 import { gatherAnswerDrafts, gatheredNotes } from "#programs/webview/site/gathered-notes";
-import { MemoryStorage, openTab, settled } from "./drafts/memory-storage";
+import { MemoryStorage, openTab, settled } from "./notes/memory-storage";
 
 const citing = (reading: string) => ({ citation: { reading, page: "3", quotation: "terms" } });
 const onPassage = { target: { session: "guide", quote: { exact: "terms", prefix: "", suffix: "", start: 0 } } };

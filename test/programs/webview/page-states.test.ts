@@ -8,7 +8,7 @@ import * as library from "#programs/webview/pages/library/state";
 import * as questions from "#programs/webview/pages/questions/state";
 import * as simulation from "#programs/webview/pages/simulation/state";
 import { createStore } from "#programs/webview/platform/store";
-import { settled } from "./drafts/memory-storage";
+import { settled } from "./notes/memory-storage";
 import { openPage } from "./page";
 
 describe("the library", () => {

@@ -2,7 +2,7 @@
 import { type JSX, render } from "preact";
 import { act } from "preact/test-utils";
 import { expect, onTestFinished, vi } from "vitest";
-import { settled } from "./drafts/memory-storage";
+import { settled } from "./notes/memory-storage";
 import { openPage } from "./page";
 
 const nothing = (): void => {};

@@ -162,7 +162,6 @@ export const window = withDefaults({
   ...createPrompts(world),
 });
 
-
 export const commands = withDefaults({
   getCommands: async () => world.commands,
   executeCommand: async (command: string, ...args: readonly unknown[]) => {

@@ -3,8 +3,8 @@ import { expect, it } from "vitest";
 import { Drafts, draftScope } from "#programs/host/notes/drafts";
 import { saveUnfinishedNotes } from "#programs/host/notes/unfinished-notes";
 import type { Draft, DraftRecord } from "#programs/wire/drafts/draft";
-import { MemoryFolder } from "../../webview/drafts/memory-storage";
-import { NotesFiles } from "../../webview/drafts/notes-files";
+import { MemoryFolder } from "../../webview/notes/memory-storage";
+import { NotesFiles } from "../../webview/notes/notes-files";
 import { harbourEntry } from "../fixtures/harbour-notes";
 
 const note = (key = "session"): Draft => ({ type: "note", key, kind: "note", target: { session: "" }, text: "Half" });

@@ -9,7 +9,7 @@ import type { NoteAudience } from "#reading/model/note";
 import { type AddedNote, inverseChange, type NoteFields } from "#reading/notes/note-change";
 import { visibleRows } from "#test/support/stand-in/large-library";
 import { highlight, home, openPdf, pdfSaying, uriOf } from "#test/support/stand-in/window";
-import { MemoryFolder } from "../../webview/drafts/memory-storage";
+import { MemoryFolder } from "../../webview/notes/memory-storage";
 import { boats, clubFiles, noteSaying, openBoats, openClub, sessionFile } from "../fixtures/club";
 import type { User } from "../fixtures/scripted-user";
 

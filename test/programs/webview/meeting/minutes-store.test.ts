@@ -4,7 +4,7 @@ import { mayBeMinutes, readMinutes } from "#reading/minutes/minutes";
 import { writeMinutes } from "#reading/minutes/write-minutes";
 import type { NoteContent } from "#reading/model/note";
 import { MinutesStore } from "#programs/webview/meeting/minutes-store";
-import { MemoryStorage, openTab, settled } from "../drafts/memory-storage";
+import { MemoryStorage, openTab, settled } from "../notes/memory-storage";
 
 const question = { id: "s4.members.1", text: "Why?" };
 

@@ -11,7 +11,7 @@ import { selectedPassage } from "#programs/webview/notes/selection-note";
 import { browserNotes } from "#programs/webview/site/browser-notes";
 import { announce } from "#programs/webview/ui/status";
 import type { Note, NoteDraft, NoteGroup } from "#programs/wire/note";
-import { MemoryStorage, openTab } from "../drafts/memory-storage";
+import { MemoryStorage, openTab } from "./memory-storage";
 import { openUser, provide, settle } from "../user";
 
 const guide = `<h2 id="section-lamps" data-block="0">Lamps</h2>

@@ -1,7 +1,7 @@
 // Which drafts a page finds in the browser's storage, and its warning while it cannot store one.
 import { expect, it } from "vitest";
 import { pageDrafts } from "#programs/webview/notes/page-drafts";
-import { MemoryStorage, openTab, settled } from "../drafts/memory-storage";
+import { MemoryStorage, openTab, settled } from "./memory-storage";
 import { openPage } from "../page";
 
 it("asks before the page closes, until a retry has stored the draft", async () => {

@@ -8,7 +8,7 @@ import { initialState, type Planning, update } from "#programs/webview/pages/pla
 import { tableRows } from "#programs/webview/pages/planner/table-rows";
 import { createStore } from "#programs/webview/platform/store";
 import type { PlanDraft, PlannerSetup } from "#programs/wire/planner";
-import { settled } from "../drafts/memory-storage";
+import { settled } from "../notes/memory-storage";
 import { openPage, statusText } from "../page";
 
 const today = "2027-01-04";

@@ -19,7 +19,7 @@ import type { Note } from "#programs/wire/note";
 import { tandemPdf } from "#test/support/drafted-simulation";
 import { textOf } from "#test/support/papers/read-pdf";
 import { fake } from "#test/support/stand-in/fake";
-import { MemoryStorage, openTab } from "../drafts/memory-storage";
+import { MemoryStorage, openTab } from "../notes/memory-storage";
 import { control, controlNames, focusedName, openUser, settle } from "../user";
 
 vi.mock("#programs/webview/session/ask/director-in-worker", () => ({

@@ -15,7 +15,7 @@ import { yourTurn } from "#programs/webview/player/turn/entering";
 import { outcomeOf } from "#programs/webview/player/turn/outcome";
 import { update } from "#programs/webview/player/turn/state";
 import { savedLabSchema } from "#programs/wire/run";
-import { runOn } from "../player/screen";
+import { runOn } from "./screen";
 
 it.each(labs as readonly Lab[])("$id: a reload and a link return to the same turn", (lab) => {
   const start = yourTurn(openFirstView(lab, { lab: lab.id }));

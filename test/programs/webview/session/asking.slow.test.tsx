@@ -225,9 +225,16 @@ describe.each([false, true])(
       ["is about its run", answered(withQuestion("", "Why?", fence("own")), "ZqAnswer.")],
       ["has directed its run", answered("Why?", `ZqAnswer.\n\n${fence("own")}`)],
       ["shows its rule", answered("Why?", "ZqAnswer.\n\n**Picture:** rule-own-wait")],
+      ["may have been told about it", answered("Why?", "ZqAnswer.")],
     ])("an earlier answer that %s", async (_, body) => {
       const markers = await ask(withQuestion(body, "And here?", fence("paxos")));
       expect(markers.includes("ZqAnswer")).toBe(!isPrivate);
+    });
+
+    test("in either case, the answers from one whose picture can no longer be traced", async () => {
+      const first = answered("Why?", "ZqAnswer.\n\n**Picture:** scene-deleted");
+      const markers = await ask(withFollowUp(answered(withFollowUp(first, "So?"), "ZqAnswerAgain."), "When?"));
+      expect(markers.join()).not.toContain("ZqAnswer");
     });
   },
 );

@@ -4,7 +4,7 @@ import { type AnswerPicture, pictureOf } from "#reading/ask/pictures";
 import { readSavedReply } from "#reading/ask/saved-reply";
 import { type QuestionTurn, splitRun } from "#reading/model/asked-question";
 import { labOf } from "#reading/model/scene";
-import { readFence, subjectFence } from "./run-fence";
+import { readFence } from "./run-fence";
 
 type LabIds = readonly (string | undefined)[];
 
@@ -12,12 +12,12 @@ type LabIds = readonly (string | undefined)[];
 export async function withoutPrivateLabs<Item>(
   isPrivate: (lab: string) => Promise<boolean>,
   items: readonly Item[],
-  labsOf: (item: Item, at: number) => LabIds,
+  labsOf: (item: Item) => LabIds,
 ): Promise<Item[]> {
   const labs = [...new Set(items.flatMap(labsOf))].filter((lab) => lab !== undefined);
   const verdicts = await Promise.all(labs.map((lab) => isPrivate(lab).catch(() => true)));
   const withheld = new Set<string | undefined>(labs.filter((_, at) => verdicts[at]));
-  return items.filter((item, at) => !labsOf(item, at).some((lab) => withheld.has(lab)));
+  return items.filter((item) => !labsOf(item).some((lab) => withheld.has(lab)));
 }
 
 export function labsOfPicture(picture: AnswerPicture | undefined): LabIds {
@@ -25,12 +25,21 @@ export function labsOfPicture(picture: AnswerPicture | undefined): LabIds {
   return picture?.kind === "scene" ? [labOf(picture.remark.scene.cue)] : [];
 }
 
-/** Returns the simulations of the run that a question is about, and of its answer's run and picture. */
-export function labsOfTurn(turns: readonly QuestionTurn[], index: number, menu: readonly AnswerPicture[]): LabIds {
-  const answer = turns[index]?.answer?.text ?? "";
-  const fences = [subjectFence(turns, index), splitRun(answer).run];
-  return [
-    ...fences.map((fence) => fence && readFence(fence)?.target.lab),
-    ...labsOfPicture(pictureOf(readSavedReply(answer), menu)),
-  ];
+/**
+ * Returns all of a conversation's turns, or none if any could have drawn on a private simulation. An answer does not
+ * record which of the `offered` simulations it was told about, and it may repeat what an earlier answer said.
+ */
+export async function sendableTurns(
+  isPrivate: (lab: string) => Promise<boolean>,
+  turns: readonly QuestionTurn[],
+  menu: readonly AnswerPicture[],
+  offered: LabIds,
+): Promise<readonly QuestionTurn[]> {
+  const replies = turns.map(({ answer }) => readSavedReply(answer?.text ?? ""));
+  // A rule or a remark that has left the menu no longer tells which simulation it showed.
+  if (replies.some((reply) => /^(rule|scene)-/.test(reply.picture ?? "") && !pictureOf(reply, menu))) return [];
+  const fences = turns.flatMap(({ run, answer }) => [run, answer && splitRun(answer.text).run]);
+  const shown = fences.map((fence) => fence && readFence(fence)?.target.lab);
+  const labs = [...offered, ...menu.flatMap(labsOfPicture), ...shown];
+  return await withoutPrivateLabs(isPrivate, turns, () => labs);
 }

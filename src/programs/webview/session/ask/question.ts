@@ -30,7 +30,7 @@ import { Conversation } from "./conversation";
 import type { MapStore } from "./conversations";
 import { drawCrops } from "./crops";
 import { directorInWorker, type LabLoader } from "./director-in-worker";
-import { labsOfPicture, labsOfTurn, withoutPrivateLabs } from "./private-labs";
+import { labsOfPicture, sendableTurns, withoutPrivateLabs } from "./private-labs";
 import { QuestionNote } from "./question-note";
 import { askedFence, namesRun, subjectFence } from "./run-fence";
 
@@ -215,11 +215,12 @@ export class Question implements Thread {
       progress,
     );
     const nearby = remarkOn(note, source);
+    const offered = (await source.simulations(question, undefined)).map(({ lab }) => lab);
     const [pictures, related, [shown], publicTurns] = await Promise.all([
       withoutPrivateLabs(isPrivateLab, source.menu, labsOfPicture),
       withoutPrivateLabs(isPrivateLab, context, ({ lab }) => [lab]),
       withoutPrivateLabs(isPrivateLab, nearby ? [nearby] : [], ({ scene }) => [labOf(scene.cue)]),
-      withoutPrivateLabs(isPrivateLab, turns.slice(0, index), (_, at) => labsOfTurn(turns, at, source.menu)),
+      sendableTurns(isPrivateLab, turns.slice(0, index), source.menu, offered),
     ]);
     // A rule's picture would replace the run in question, which a script can continue without the rule.
     const menu = pictures.filter(

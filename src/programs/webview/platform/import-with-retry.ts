@@ -1,9 +1,22 @@
 // Loads code on demand. The content security policy allows this: an import inherits the importing script's nonce, and
 // has the same origin as the page's other files.
 import { errorMessage } from "#base/errors";
+import { getOrInsert } from "#base/maps";
 
 /** Browsers remember a failed import, so a retry needs a different URL. Chromium's and Firefox's errors name theirs. */
 const failedImport = /dynamically imported module: (.+)/;
+
+/** By the URL that failed. Each new URL would give another copy of the module. */
+const retries = new Map<string, Promise<unknown>>();
+
+function importAgain(url: string): Promise<unknown> {
+  return getOrInsert(retries, url, () =>
+    import(`${url}?again=${Math.round(performance.now())}`).catch((error: unknown) => {
+      retries.delete(url);
+      throw error;
+    }),
+  );
+}
 
 /** Runs an `import()`. Retries once, then rejects with a user-facing message. */
 export async function importWithRetry<M>(load: () => Promise<M>, knownUrl?: string): Promise<M> {
@@ -11,7 +24,7 @@ export async function importWithRetry<M>(load: () => Promise<M>, knownUrl?: stri
     return await load();
   } catch (error) {
     const url = knownUrl ?? failedImport.exec(errorMessage(error))?.[1];
-    const retry = url === undefined ? load() : (import(`${url}?again=${Math.round(performance.now())}`) as Promise<M>);
+    const retry = url === undefined ? load() : (importAgain(url) as Promise<M>);
     return await retry.catch(() => {
       throw new Error("This page could not be loaded completely. Close and reopen it.");
     });

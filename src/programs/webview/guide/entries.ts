@@ -73,7 +73,9 @@ function placeColumn(page: Element, pane: Pane): void {
   if (left && isReadingRun() && left.getBoundingClientRect().top < 0) left.scrollIntoView({ behavior: "instant" });
   column?.remove();
   const placed = entry?.appendChild(htmlElement("div", { className: COLUMN }));
-  if (placed) new MutationObserver(() => markArticle(page)).observe(placed, { childList: true });
+  const observer = new MutationObserver(() => markArticle(page));
+  // The entry may also hold the first paint's column, until the page takes over.
+  if (entry && placed) for (const parent of [entry, placed]) observer.observe(parent, { childList: true });
   markArticle(page);
   pane.report({ column: placed });
 }

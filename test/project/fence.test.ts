@@ -36,7 +36,7 @@ const banned: readonly Ban[] = [
     name: /(?<![.\w])fetch\(/,
     why: "pure layers use no network",
   },
-  { layers: pure, name: /(?<![.\w])(new Promise|async |await )/, why: "pure layers wait for nothing" },
+  { layers: pure, name: /(?<![.\w])(new Promise|Promise\.|async |await )/, why: "pure layers wait for nothing" },
   {
     layers: ["programs/host"],
     name: /(?<![.\w])(document|window)\.(?:createElement|querySelector|body|addEventListener)/,

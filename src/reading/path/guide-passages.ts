@@ -48,5 +48,3 @@ const inNumberOrder = memoize((steps: readonly ReadStep[]) =>
     .flatMap((step) => (step.number === undefined ? [] : [{ step, number: canonicalSectionNumber(step.number) }]))
     .toSorted((one, other) => compareNumbers(one.number, other.number)),
 );
-
-/** Created on first use. `localeCompare` with options would create one for every comparison. */

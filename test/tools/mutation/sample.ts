@@ -7,7 +7,7 @@ const AREAS = {
   notes: /^src\/programs\/host\/notes\//,
   library: /^src\/programs\/host\/library\/(progress|paper-progress|reading-state|papers\/)/,
   privacy:
-    /^src\/(reading\/(notes\/private-notes|publishing\/)|programs\/site\/\w+\/(disclosure|image-metadata|members-only|minutes|note-pictures|priva|public-season|published-note-files|record-audience))/,
+    /^src\/(reading\/(notes\/private-notes|publishing\/)|programs\/site\/(attachments|check|read|write)\/(disclosure|image-metadata|members-only|minutes|note-pictures|priva|public-season|published-note-files|record-audience))/,
   "notes-page": /^src\/programs\/webview\/notes\//,
 };
 type Area = keyof typeof AREAS;

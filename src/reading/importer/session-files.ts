@@ -62,11 +62,12 @@ function seasonText(page: GroupPage, before: Season | undefined): string {
       ? `${id}-${hashText(JSON.stringify([season.group, sessions.map(({ title, meeting }) => [title, meeting])]))}`
       : before.uid;
   const isGroupOpen = season.isUntitled === true && season.group === season.title;
+  const group = (isGroupOpen ? before?.group : undefined) ?? season.group;
   const fields = [
     `id: ${id}`,
     ...(uid === "" ? [] : [`uid: ${uid}`]),
     field("title", (season.isUntitled === true ? before?.title : undefined) ?? season.title),
-    field("group", (isGroupOpen ? before?.group : undefined) ?? season.group),
+    ...(group === "" ? [] : [field("group", group)]),
     ...(season.description === "" ? [] : [field("description", season.description)]),
     ...(season.published === "" ? [] : [`published: ${season.published}`]),
     ...(season.book ? [field("book", season.book.title)] : []),

@@ -276,6 +276,14 @@ it("moves an internal season's calls in the command that makes its site public",
   expect(club.read(details)).toContain(call);
 }, 120_000);
 
+it("imports into a season that names no group, and leaves it so", async () => {
+  const club = repository();
+  club.write("season.md", "---\nid: club\ntitle: Club\n---\n");
+  await club.import(row(`Attic,${call}`, "Room,Zoom"));
+  expect(club.read("season.md")).not.toContain("group:");
+  expect(club.asMember()?.sessions).toHaveLength(1);
+});
+
 it("moves nothing while a file is unsaved, or is not UTF-8", async () => {
   const club = await storedWhole();
   const before = club.committed();

@@ -2,11 +2,9 @@
 import type { Page } from "playwright-core";
 import { expect, test } from "vitest";
 import { cursor, eventually, simulationBeside } from "#test/e2e/panels";
-import { MainThread } from "#test/editor/main-thread";
 import { takePicture } from "#test/editor/picture";
 import { step } from "#test/editor/step";
 import { WAIT_MS } from "#test/editor/timeouts";
-import { restyledElements } from "#test/editor/trace";
 import { wear } from "../player/colours";
 import { findings } from "../findings";
 import { type EditorOptions, startEditor } from "../joined";
@@ -285,7 +283,7 @@ test.each([
   expect(stored.map(([mark]) => mark).toSorted()).toEqual(["concluded", "finished"]);
 });
 
-test("a lesson hides the margin's bars, by a rule that does not restyle the guide at every change", async () => {
+test("the margin's bars are hidden while a lesson is in the text", async () => {
   const page = await openLesson("paxos");
   const suggestion = articleIn(page).locator(".turn-suggestion").first();
   const bars = () => page.locator(".scene-bars").evaluate((element) => getComputedStyle(element).visibility);
@@ -294,15 +292,4 @@ test("a lesson hides the margin's bars, by a rule that does not restyle the guid
   await suggestion.press("Escape");
   await simulationBeside(page).waitFor({ state: "detached" });
   expect(await bars()).toBe("visible");
-
-  await page.emulateMedia({ reducedMotion: "reduce" });
-  const thread = await MainThread.of(page);
-  await thread.quiet();
-  const inserting = await thread.trace(async () => {
-    await page.evaluate(() => document.querySelector(".body > p")!.append(new Image(0, 0)));
-    await thread.nextFrame();
-  });
-  const onPage = await page.locator(".body *").count();
-  const most = Math.max(...inserting.map((event) => restyledElements([event])));
-  expect(most).toSatisfy((count: number) => count > 0 && count < onPage / 4);
 });

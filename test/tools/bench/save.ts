@@ -21,6 +21,7 @@ async function measureAll(inWindow: InWindow): Promise<readonly Row[]> {
   await inWindow(async (page) => {
     await runCommand(page, "IDSRG: Write a Simulation…");
     await pick(page, "What time is it when a message arrives?");
+    await page.getByRole("dialog").getByRole("button", { name: "Create Files" }).click();
     await labFrame(page, "Exercise: what time is it when a message arrives?");
     await page.locator(".view-line").first().click();
     for (let run = 0; run < 2 * RUNS; run++) all.push(await save(page, run));

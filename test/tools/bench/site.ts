@@ -9,6 +9,8 @@ const sessions = 100;
 const targetSeconds = 10;
 
 const guide = readFileSync(join(projectRoot, "sessions/classics/1-raft.md"), "utf8")
+  // The remarks are on the paper, and not part of the guide's page.
+  .replace(/^ +remarks: .*\n/m, "")
   // The copies cannot link to the other sessions of the guide's own season.
   .replaceAll(/\]\((?:session|point|reading):[^)]*\)/g, "](https://papers.example/)");
 
@@ -24,6 +26,7 @@ const start = performance.now();
 execFileSync(process.execPath, [join(projectRoot, "dist/cli.js"), "site", project.season, "--out", project.out], {
   // The output quotes all the text that becomes public, which is more than a pipe's buffer holds.
   stdio: ["ignore", "ignore", "pipe"],
+  encoding: "utf8",
 });
 const seconds = (performance.now() - start) / 1000;
 rmSync(project.root, { recursive: true });

@@ -20,7 +20,7 @@ export type InWindow = (
 export async function benchWindows<T>(
   prepare: () => void,
   measure: (inWindow: InWindow) => Promise<T>,
-  options: Pick<EditorOptions, "others"> = {},
+  options: Pick<EditorOptions, "others" | "settings"> = {},
 ): Promise<T> {
   const editor = await startDrivenEditor({ vsix: findVsix(), ...options });
   let windows = 0;

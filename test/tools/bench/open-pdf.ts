@@ -10,6 +10,7 @@ import { BARE_SUFFIX, packageBareViewer } from "#test/editor/bare-viewer";
 import { benchWindows, median, RUNS } from "#test/editor/bench-windows";
 import { cpuTime, untilIdle } from "#test/editor/cpu-time";
 import { temporaryFolder } from "#test/editor/paths";
+import { READER_OPENS_PDFS } from "#test/editor/settings";
 import { longIsland } from "#test/support/papers/island";
 import { makePdf } from "#test/support/papers/make-pdf";
 import { journal, setPaper } from "#test/support/papers/set-paper";
@@ -105,7 +106,7 @@ await benchWindows(
       }, filesOf(run));
     }
   },
-  { others: [await packageBareViewer(scratch)] },
+  { others: [await packageBareViewer(scratch)], settings: READER_OPENS_PDFS },
 ).finally(() => rmSync(scratch, { recursive: true }));
 
 const line = (what: string, cells: readonly string[]): void =>

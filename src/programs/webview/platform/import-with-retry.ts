@@ -6,7 +6,7 @@ import { getOrInsert } from "#base/maps";
 /** Browsers remember a failed import, so a retry needs a different URL. Chromium's and Firefox's errors name theirs. */
 const failedImport = /dynamically imported module: (.+)/;
 
-/** By the URL that failed. Each new URL would give another copy of the module. */
+/** One retry for each URL that failed, because every new URL would load another copy of the module. */
 const retries = new Map<string, Promise<unknown>>();
 
 function importAgain(url: string): Promise<unknown> {

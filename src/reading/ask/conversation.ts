@@ -314,7 +314,7 @@ function receive<P, C>(
     return fail(breakOff(before), retryable(`${model} did not finish: its reply was too long.`));
   const state = { ...before, phase: { ...writing, text, model } };
   if (!end) return read(state, exchange, { text, model, ending: "open" })[0];
-  const failure = end.error && failureOf(end.error, model);
+  const failure = end.error && failureOf(end.error, model, exchange.request.crops.length > 0);
   if (failure && failure.remedy !== "continue") return fail(breakOff(state), failure);
   if (text.trim() === "") return fail(state, failure ?? emptyReply(model));
   if (isRefusal(replySource(text, true))) return fail(state, refusal(model));

@@ -45,8 +45,9 @@ function detailOf(message: string): string {
 }
 
 /** Copilot reports most causes only by an error's name or message, and uses "Blocked" for too many requests. */
-export function failureOf({ name, code, message }: ProviderError, model: string): Failure {
+export function failureOf({ name, code, message }: ProviderError, model: string, hadPicture: boolean): Failure {
   const matches = (pattern: RegExp): boolean => pattern.test(`${name} ${code} ${message}`);
+  const tooLong = failure(`The request is too long for ${model}.`, "less");
   if (code === "NoPermissions")
     return retryable(`The editor has not allowed IDSRG Reader to use ${model}. Allow it in the Accounts menu.`);
   if (matches(/QuotaExceeded|quota_exceeded|insufficient_quota/))
@@ -60,8 +61,11 @@ export function failureOf({ name, code, message }: ProviderError, model: string)
     );
   if (matches(/Response too long/)) return cutOff(model);
   if (matches(/token limit|context.(?:length|window)|prompt.token|prompt is too long|No lowest priority node/i))
-    return failure(`The request is too long for ${model}.`, "less");
-  if (matches(/\bvision\b|\bimages?\b/i)) return failure(`${model} did not accept the picture.`, "text");
+    return tooLong;
+  // A hyphenated word is usually part of a model's name.
+  if (hadPicture && matches(/(?<![\w-])(?:vision|images?)(?![\w-])/i))
+    return failure(`${model} did not accept the picture.`, "text");
+  if (matches(/(?:^| )413\b|(?:payload|entity|content|request)[ _]?too[ _]?large/i)) return tooLong;
   if (code === "NotFound" || matches(/model_not_supported|Endpoint not found/))
     return failure(`${model} is not available. Your plan or your organisation may not include it.`, "choose");
   if (name === "Canceled") return retryable(`The request to ${model} was cancelled.`);

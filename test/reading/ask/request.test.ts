@@ -85,9 +85,19 @@ it.each([
     "retry",
   ],
   [{ name: "ChatQuotaExceeded", message: "You've reached your monthly limit." }, "quota", "choose"],
+  [{ message: "Request Failed: 413 Payload Too Large" }, "too long for Oracle", "less"],
   [{ code: "NoPermissions", message: "" }, "has not allowed", "retry"],
 ])("the error %j has a message without JSON, and a remedy", (error, words, remedy) => {
-  const failure = failureOf({ name: "Error", code: "", ...error }, "Oracle");
+  const failure = failureOf({ name: "Error", code: "", ...error }, "Oracle", false);
   expect(failure).toEqual({ message: expect.stringContaining(words) as string, remedy });
   expect(failure.message).not.toMatch(/[{}]|429/);
+});
+
+it.each([
+  ["This model does not support images.", true, "text"],
+  ["This model does not support images.", false, "retry"],
+  ["Failed to load local-vision-8b: connection refused", true, "retry"],
+  ["Failed to load local-vision-8b: connection refused", false, "retry"],
+])("after %j, with a picture sent: %s, the remedy is %s", (message, hadPicture, remedy) => {
+  expect(failureOf({ name: "Error", code: "", message }, "Oracle", hadPicture).remedy).toBe(remedy);
 });

@@ -156,6 +156,14 @@ test.each<[string, PaneState, PaneEvent, PaneState]>([
   ["Close uncovers the answer", overAnswer(mine), { kind: "closed" }, answering(mine)],
   ["so does another part", overAnswer(mine), { kind: "setAside" }, answering(mine)],
   ["so does Back", overAnswer(mine), { kind: "returned" }, answering(mine)],
+  ["Close keeps the run that has moves", displacing(raft), { kind: "closed" }, following(mine)],
+  ["and so does a change of section", displacing(raft), { kind: "setAside" }, following(mine)],
+  [
+    "a run that was asked about returns, even if not kept",
+    following(mine),
+    { kind: "resumed", run: raft },
+    displacing(raft),
+  ],
   ["asking for the picture closes both", overAnswer(mine), { kind: "cleared" }, following(mine)],
   ["an answer can be dismissed under a run", overAnswer(mine), { kind: "answerDismissed" }, showing(mine)],
   ["dismissing it keeps the closed run", answering(mine), { kind: "answerDismissed" }, following(mine)],
@@ -231,6 +239,11 @@ const restore = (state: object): PaneState => fromSavedPane(parseSavedState({ ..
 test("a reload restores a run, whether it is shown or closed", () => {
   const states = [showing(mine), showing(mine, true), following(mine), displacing(raft)];
   expect(states.map((state) => restore({ pane: toSavedPane(state) }))).toEqual(states);
+});
+
+test("a reload keeps a run's challenge, and the reading and the names of its passage", () => {
+  const state = showing({ ...challenge, from: { ...here, reading: "paxos", casts: { paxos: { A: "Oslo" } } } });
+  expect(restore({ pane: toSavedPane(state) })).toEqual(state);
 });
 
 test("a run that version 0.11 kept can be resumed", () => {

@@ -1,19 +1,7 @@
 // The pane as a tab remembers it.
 import * as z from "zod/mini";
-import { labTarget, savedLabSchema } from "#programs/wire/run";
+import { savedRunSchema } from "./pane-run";
 import { isWide, type PaneState, picture, shownRun } from "./state";
-
-const text = z.optional(z.string());
-
-export const savedRunSchema = z.object({
-  id: z.number(),
-  target: labTarget,
-  saved: z.optional(savedLabSchema),
-  firstActivity: text,
-  title: text,
-  proposal: text,
-  from: z.optional(z.object({ id: z.string(), name: text, title: text, vocabulary: text })),
-});
 
 export const savedPaneSchema = z.object({
   run: savedRunSchema,

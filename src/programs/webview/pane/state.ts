@@ -1,28 +1,14 @@
 // The state of the pane beside a session's text, and its transitions.
 import type { JSX } from "preact";
 import { deepEqual } from "#simulator/kernel/canonical";
-import type { Casts } from "#reading/model/scene";
 import type { Note } from "#programs/wire/note";
 import type { LabTarget, SavedLab } from "#programs/wire/run";
 import type { AskedRun } from "../player/asked-run";
 import type { RulesInPlay } from "../player/rules-in-play";
 import type { Handover } from "../stage/handover";
+import type { PanePassage, PaneRun } from "./pane-run";
 
-/** A stretch of text with one picture: a scene of the guide, a section of the paper, or a discussion point. */
-export interface PanePassage {
-  /** Unique within the session. */
-  readonly id: string;
-  /** A short name, such as "§5.5". */
-  readonly name?: string | undefined;
-  /** The title of whatever the pane shows for it. */
-  readonly title?: string | undefined;
-  /** The id of the reading that it is about, if the session has several guides. */
-  readonly reading?: string | undefined;
-  /** The id of the protocol's vocabulary that the text uses. */
-  readonly vocabulary?: string | undefined;
-  /** The names in its picture, if they are not the guide's. */
-  readonly casts?: Casts | undefined;
-}
+export type { PanePassage, PaneRun };
 
 /** A question of the reader's own, whose answer covers the text's picture. */
 export interface PaneQuestion {
@@ -36,27 +22,8 @@ export interface PaneQuestion {
   readonly run?: string | undefined;
   /** The run beside the paper when the question was typed, which it may be about. */
   readonly pictured?: Omit<AskedRun, "lab"> | undefined;
-  /** Whether closing the answer brings back the run that it has set aside. */
-  readonly resumes?: boolean | undefined;
-}
-
-/** A simulation that the reader controls. */
-export interface PaneRun {
-  /** The Unix time at which it began, in milliseconds. */
-  readonly id: number;
-  readonly target: LabTarget;
-  /** The id of the proposal with which it opens. */
-  readonly proposal?: string | undefined;
-  /** Whether it opens with the challenge to cause the failure that `target` ends in. */
-  readonly isChallenge?: boolean | undefined;
-  /** Its latest state, which supersedes `target`. */
-  readonly saved?: SavedLab | undefined;
-  /** The `activityOf` the first state that it saved. */
-  readonly firstActivity?: string | undefined;
-  /** The simulation's title, once it has loaded. */
-  readonly title?: string | undefined;
-  /** The passage that was being read when it began. */
-  readonly from?: PanePassage | undefined;
+  /** The reader's run that the answer has displaced, and that closing the answer brings back. */
+  readonly resumes?: PaneRun | undefined;
 }
 
 /** The text's picture is derived from the reading position, so it needs no state here. */
@@ -109,8 +76,10 @@ type RunRequest =
 export type PaneRequest =
   | { readonly kind: RunRequest; readonly run: PaneRun }
   | { readonly kind: "asked"; readonly question: PaneQuestion }
-  /** “Close” shows what the run has covered, and “Resume” shows the closed run. */
-  | { readonly kind: "closed" | "resumed" }
+  /** “Close” shows what the run has covered. */
+  | { readonly kind: "closed" }
+  /** Shows a run again: by default, the closed one. */
+  | { readonly kind: "resumed"; readonly run?: PaneRun }
   /** The reader wants the text's picture, in place of both their run and their answer. */
   | { readonly kind: "cleared" };
 
@@ -222,8 +191,10 @@ export function update(state: PaneState, event: PaneEvent): PaneState {
     case "entered":
     case "named":
       return granted(withRunShown(state, event.kind, event.run), event);
-    case "resumed":
-      return granted(closed ? withRunShown(state, "opened", closed) : state, event);
+    case "resumed": {
+      const resumed = event.run ?? closed;
+      return granted(resumed ? withRunShown(state, "opened", resumed) : state, event);
+    }
     case "asked":
       return granted(withRunClosed(state, { kind: "answer", question: event.question }), event);
     case "closed":
@@ -231,7 +202,7 @@ export function update(state: PaneState, event: PaneEvent): PaneState {
     case "cleared":
       return granted(withRunClosed(state, picture), event);
     case "setAside":
-      return run ? { ...state, content: backdrop, closed: run, focusRequest: undefined } : state;
+      return run ? { ...withRunClosed(state, backdrop), focusRequest: undefined } : state;
     case "answerDismissed":
       return { ...state, content: content.kind === "run" ? { ...content, covers: picture } : picture };
     case "restored": {

@@ -2,7 +2,8 @@
 import * as z from "zod/mini";
 import { migratePanelState } from "#programs/migrations/panel-state";
 import { readingPositionSchema, readerStateSchema } from "#programs/wire/reader";
-import { savedPaneSchema, savedRunSchema } from "../../pane/saved-pane";
+import { savedRunSchema } from "../../pane/pane-run";
+import { savedPaneSchema } from "../../pane/saved-pane";
 import { historySchema } from "../../platform/page-history";
 import { savedPaperSchema } from "../../pdf/paper-host";
 import { labTarget } from "#programs/wire/run";

@@ -87,7 +87,7 @@ function usePaneLife({ asked, question, place, host: { pane } }: AnswerProps, vi
   const dismiss = (): void => pane.store.dispatch({ kind: "answerDismissed" });
   const close = (): void => {
     dismiss();
-    if (asked.resumes) return pane.resume();
+    if (asked.resumes) return pane.store.dispatch({ kind: "resumed", run: asked.resumes });
     // The focus would unfold the card behind an answered question's mark.
     const card = `[data-note="${CSS.escape(asked.note.id)}"]:not(.notes-column .answered) [data-edit]`;
     const targets = [card, ".path-body .sheets"].flatMap((selector) => [

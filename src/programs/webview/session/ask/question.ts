@@ -53,7 +53,7 @@ export async function askAboutRun(
     kind: "question",
     body: "",
   } as const;
-  const resumes = host.pane.showsRun;
+  const resumes = host.pane.run;
   host.pane.setRunAside();
   host.ask({ note, paper: onPaper && reading, sends: false, run: askedFence(lab, target, vocabulary), resumes });
 }

@@ -3,12 +3,12 @@ import { collapseWhitespace, joinList } from "#base/text";
 import { inertLine, isAnswered, type SavedAnswer, turnsIn, withAnswer, withFollowUp } from "../model/asked-question";
 import { floatsCitedIn } from "../papers/references/reference";
 import {
-  directedRun,
   type Direction,
   followUpHeading,
   givesUp,
   isAllowed,
   isOrder,
+  keptRun,
   offerText,
   onScreenText,
   orderIn,
@@ -162,10 +162,11 @@ function read(
   const reply = withOfferedPicture(readReply(text, isWhole), parts.menu);
   if (reply.blocks.length === 0 && !reply.isPaperSilent)
     return { ...unchanged, next: isPasted ? retryable("There is no answer in that text.") : emptyReply(model) };
-  const directed = givesUp(source) ? undefined : directedRun(progress);
+  const citesSteps = stepsCitedIn(reply).length > 0;
+  const directed = givesUp(source) ? undefined : keptRun(progress, citesSteps);
   const run = directed ?? (onScreen && { stepCount: onScreen.stepCount });
   // The run takes the picture's place.
-  const showsRun = directed ?? (run && stepsCitedIn(reply).length > 0);
+  const showsRun = directed ?? (run && citesSteps);
   const answer: SavedAnswer = {
     model: inertLine(model),
     // The basis names pages, whose labels come from the PDF.

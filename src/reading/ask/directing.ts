@@ -62,8 +62,14 @@ export const isAllowed = (direction: Direction, { script }: Order): boolean =>
   script === undefined ? countOf(direction, "described") < descriptionsMax : mayScript(direction);
 
 /** Returns the latest run that has played. */
-export const directedRun = ({ rounds = [] }: Direction): FencedRun | undefined =>
+const directedRun = ({ rounds = [] }: Direction): FencedRun | undefined =>
   rounds.flatMap(({ outcome }) => (typeof outcome === "string" ? [] : outcome)).at(-1);
+
+/** Returns the directed run that an answer keeps. One that the model has since tried to replace must be cited. */
+export function keptRun(direction: Direction, citesSteps: boolean): FencedRun | undefined {
+  const run = directedRun(direction);
+  return citesSteps || run === direction.rounds?.at(-1)?.outcome ? run : undefined;
+}
 
 const choiceLine = /^\W*Simulation\W*:\W*([\w-]+)\W*$/im;
 const scriptStart = /^\s*(?:```|~~~) ?run\b/im;
@@ -132,7 +138,7 @@ export function onScreenText({ onScreen, description }: SimulationParts): readon
   const continuing = `To show what would happen from here, direct a run whose first line is "from step ${step}", or an earlier step if things are to go differently from there on. Do not guess at steps that have not been played.`;
   return [
     tagged("run", text),
-    `That run is on the reader's screen, just after step ${step}, which is what they mean by "here" and "now". It stays beside your answer, so a question on what has happened in it needs no script. ${citingSteps}${description ? ` ${continuing}` : ""}`,
+    `That run is on the reader's screen, just after step ${step}, which is what they mean by "here" and "now". It stays beside your answer if you cite its steps, so a question on what has happened in it needs no script. ${citingSteps}${description ? ` ${continuing}` : ""}`,
   ];
 }
 
@@ -172,7 +178,7 @@ export function withReport(direction: Direction, lab: string, report: string, ru
           ? `That script failed. Reply with nothing but a repaired script, in full. If the simulation cannot play what was asked, ${words}, and begin by saying so.`
           : `That script failed, and you cannot send another. Now ${words}, and say that you could not get the simulator to show it.`,
         directedRun(direction)
-          ? `Your last run that played is then shown, and you may cite its steps, unless you end with the line "Run: none".`
+          ? `Your last run that played is then shown only if you cite its steps.`
           : `Do not cite or describe the steps of a script that failed.`,
       ];
   return withRound(direction, { ...round, response: `${tagged("simulator", report)}\n\n${instructions.join("\n")}` });

@@ -18,7 +18,7 @@ import {
   withQuestion,
 } from "#reading/model/asked-question";
 import { type Director, Simulator } from "#programs/webview/session/ask/consult-simulator";
-import { askedFence, namesRun, readFence, subjectFence } from "#programs/webview/session/ask/run-fence";
+import { askedFence, namesRun, readFence, shownFence, subjectFence } from "#programs/webview/session/ask/run-fence";
 import { shippedIdeas } from "../ideas/shipped-ideas";
 
 const director: Director = async (lab, request) => direct(findLab(lab)!, request, () => {});
@@ -98,7 +98,9 @@ describe("a directed run", () => {
 
   it("is the latest that played, unless the model gives it up", async () => {
     const crash = script("crash Lima");
-    expect((await converse([chosen, crash, impossible, "Lima is down."])).run?.target.step).toBe(1);
+    expect((await converse([chosen, crash, "Lima is down."])).run?.target.step).toBe(1);
+    expect((await converse([chosen, crash, impossible, "Lima is down {{step 1}}."])).run?.target.step).toBe(1);
+    expect((await converse([chosen, crash, impossible, "I could not show it."])).run).toBeUndefined();
     expect(await converse([chosen, "It cannot show that {{step 2}}.\n\n**Run:** none"])).toMatchObject({
       next: "done",
       words: "It cannot show that (step 2).",
@@ -180,6 +182,16 @@ describe("a question about the run on screen", () => {
       "At step 2 (_run, step 2_) it asks, then waits (_run, steps 3–4_) (_run, step 5_) and ends (step 6).",
     );
     expect(stepsCitedIn(readSavedReply(saved)).map(({ last }) => last)).toEqual([2, 4, 5]);
+  });
+
+  it.each([
+    ["It waits {{step 3}}.", true],
+    ["The simulation has no recovery, so it cannot show this.", false],
+    ["It ends {{step 60}}.", false],
+  ])("keeps it below the answer %j: %s", async (answer, isShown) => {
+    const turns = turnsIn((await converse([answer], { body })).body);
+    expect([shownFence(turnsIn(body), 0), turns[0].run]).toEqual([fence, fence]);
+    expect(shownFence(turns, 0)).toBe(isShown ? fence : undefined);
   });
 
   it("can continue it, and a follow-up is then about the new run", async () => {

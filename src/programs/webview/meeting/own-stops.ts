@@ -22,7 +22,7 @@ import type { Note } from "#programs/wire/note";
 import { type LabTarget, labTarget } from "#programs/wire/run";
 import { sentenceFrom } from "../pdf/notes/next-sentence";
 import { labTargetOf } from "../platform/clicks";
-import { readFence, subjectFence } from "../session/ask/run-fence";
+import { readFence, shownFence } from "../session/ask/run-fence";
 
 export interface OwnMaterial extends Pick<Material, "reading" | "paper"> {
   /** The pictures that an answer may have chosen. */
@@ -126,7 +126,7 @@ function answerStop(
   const figure = picture?.kind === "figure" && material.paper ? placeSpot(material.paper, picture.name) : undefined;
   const turns = turnsIn(note.body);
   const directed = splitRun(answer?.text ?? "").run;
-  const fence = directed ?? (reply.picture === undefined ? subjectFence(turns, index) : undefined);
+  const fence = shownFence(turns, index);
   const { target, caption } = (fence && readFence(fence)) || {};
   const pictured = picture?.kind === "scene" ? runOfScene(picture.remark.scene) : undefined;
   return {

@@ -212,16 +212,22 @@ it("accepts only the brief of the paper that was prepared, and files its minutes
   expect(await other.present()).not.toContain("Zq");
 });
 
-it("shows the run that a question was about, at its step, and keeps it for a follow-up", () => {
+it("shows the run that a question was about, at its step, only with the answers that cite it", () => {
   const fence = writeFence({ lab: "raft", scenario: "disk-lost", step: 5 }, "Raft", {});
-  const body = answered(withFollowUp(answered(`Why here?\n\n${fence}`, "A vote."), "And then?"), "Another.");
+  const first = answered(`Why here?\n\n${fence}`, "A vote (_run, step 4_).");
+  const second = answered(withFollowUp(first, "And then?"), "Another (_run, step 5_).");
+  const body = answered(withFollowUp(second, "Show me recovery."), "The simulation cannot show that.");
   const material = { reading: "p", paper: undefined, pictures: [] };
   const stops = noteStops(material, presentableNotes([noteOf("n", body)]), () => true);
   const expected = [
     { lab: "raft", step: 5 },
     { shows: "run", isRevealed: false },
   ];
-  expect(stops.map((stop) => [stop.run?.target, viewsOf(stop, [])[0]])).toMatchObject([expected, expected]);
+  expect(stops.map((stop) => [stop.run?.target, viewsOf(stop, [])[0]])).toMatchObject([
+    expected,
+    expected,
+    [undefined, { shows: "subject" }],
+  ]);
 });
 
 it("makes a stop, and no minutes, of what is typed while the order is prepared", async () => {

@@ -24,7 +24,7 @@ import { useConsentItems } from "./consent";
 import type { Conversation } from "./conversation";
 import { PhaseView } from "./phase-view";
 import { QuestionReview } from "./question-review";
-import { fenceAtStep, subjectFence } from "./run-fence";
+import { fenceAtStep, shownFence, subjectFence } from "./run-fence";
 
 export interface Thread {
   readonly conversation: Conversation<AnswerProgress, AnswerChange>;
@@ -100,7 +100,7 @@ export function AnswerView(props: Props): JSX.Element {
 
   const asked = turn ? subjectFence(turns, open) : nextRun;
   const directed = answer && splitRun(answer.text).run;
-  const fence = directed ?? (saved?.picture === undefined ? asked : undefined);
+  const fence = turn ? shownFence(turns, open) : nextRun;
   const [playback, setPlayback] = useState<ClipPlayback>();
   const showSteps = ({ last }: CitedSteps): void => {
     root.current?.querySelector(":scope > .answer-run")?.scrollIntoView({ block: "nearest" });
@@ -136,20 +136,6 @@ export function AnswerView(props: Props): JSX.Element {
   return (
     <section class="answer-pane" aria-label="Your question" tabIndex={-1} ref={root}>
       <PaneHeader heading={model === undefined ? "Your question" : `Answer by ${model}`}>
-        {answer && !writing && (
-          <Button
-            variant="quiet"
-            onClick={() => copyText([answer.text, !directed && fence].filter(Boolean).join("\n\n"))}
-          >
-            Copy
-          </Button>
-        )}
-        {answer && isOwn && !isBusy(state) && (
-          <Button variant="quiet" onClick={() => thread.ask(open)}>
-            Ask again
-          </Button>
-        )}
-        {turn && answer && !writing && props.action?.(open)}
         {items.length > 0 && model !== undefined && (
           <MenuButton label="Answer options" class="icon-button" icon={<Icon name="options" />} items={items} />
         )}
@@ -181,6 +167,22 @@ export function AnswerView(props: Props): JSX.Element {
             </p>
           )}
         </div>
+        {answer && !writing && (
+          <p class="answer-actions">
+            <Button
+              variant="quiet"
+              onClick={() => copyText([answer.text, !directed && fence].filter(Boolean).join("\n\n"))}
+            >
+              Copy
+            </Button>
+            {isOwn && !isBusy(state) && (
+              <Button variant="quiet" onClick={() => thread.ask(open)}>
+                Ask again
+              </Button>
+            )}
+            {props.action?.(open)}
+          </p>
+        )}
         {turn && saved && !writing && !isCovered && props.picture?.(saved, turn.question, open)}
         {titles.slice(open + 1)}
       </div>

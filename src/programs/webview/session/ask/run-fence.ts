@@ -5,6 +5,8 @@ import { replayRun } from "#simulator/lab-kit/runs/replay";
 import type { SavedRun } from "#simulator/lab-kit/runs/run";
 import { shortRun } from "#simulator/lab-kit/runs/write-run";
 import { withCast } from "#simulator/lab-kit/story/cast";
+import { readSavedReply } from "#reading/ask/saved-reply";
+import { stepsCitedIn } from "#reading/ask/step-citations";
 import { readEmbed } from "#reading/markdown/lab-embed";
 import { type QuestionTurn, splitRun } from "#reading/model/asked-question";
 import { withoutMarks } from "#reading/model/inert-text";
@@ -76,3 +78,13 @@ export const subjectFence = (turns: readonly QuestionTurn[], index: number): str
     .slice(0, index)
     .flatMap(({ run, answer }) => [run, answer && splitRun(answer.text).run])
     .findLast((fence) => fence !== undefined);
+
+/**
+ * Returns the fence of the run that is shown with a turn. Once there is an answer, that is the run that it directed or
+ * cites, because a run that merely was on screen would seem to illustrate it.
+ */
+export function shownFence(turns: readonly QuestionTurn[], index: number): string | undefined {
+  const text = turns[index]?.answer?.text;
+  if (text === undefined) return subjectFence(turns, index);
+  return splitRun(text).run ?? (stepsCitedIn(readSavedReply(text)).length > 0 ? subjectFence(turns, index) : undefined);
+}

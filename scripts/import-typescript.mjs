@@ -26,3 +26,19 @@ export async function importTypeScript(entry, options = {}) {
   });
   return import(pathToFileURL(outfile).href);
 }
+
+/** Like `importTypeScript`, but returns `{ exports, inputs }`, where `inputs` lists the files that were bundled. */
+export async function importWithInputs(entry, options = {}) {
+  let inputs;
+  const listInputs = {
+    name: "inputs",
+    setup: ({ onEnd }) => onEnd(({ metafile }) => void (inputs = Object.keys(metafile?.inputs ?? {}))),
+  };
+  const exports = await importTypeScript(entry, {
+    ...options,
+    sourcemap: false,
+    metafile: true,
+    plugins: [listInputs],
+  });
+  return { exports, inputs };
+}

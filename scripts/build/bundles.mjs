@@ -5,7 +5,7 @@ import { build } from "esbuild";
 import { descriptionsPlugin } from "./descriptions.mjs";
 import { usedEncodingModelsPlugin } from "./encoding-models.mjs";
 import { guideParser } from "./guides.mjs";
-import { bundledLabsPlugin, draftCheckBundle, labBundles } from "./labs.mjs";
+import { bundledLabsPlugin, labBundles } from "./labs.mjs";
 import {
   lazyInSharedPlugin,
   lazyInWebPlugin,
@@ -93,9 +93,10 @@ const bundled = {
 };
 
 /** papaparse needs Node's `stream` only when it is given a stream, so that module stays external. */
-const lazyEntry = (module) => ({
-  entryPoints: [module],
-  outfile: `dist/${basename(module, ".ts")}.js`,
+const lazyBundles = (modules) => ({
+  entryPoints: modules,
+  outdir: "dist",
+  entryNames: "[name]",
   ...page,
   format: "cjs",
   external: ["vscode", "stream"],
@@ -160,6 +161,9 @@ const pages = [
   },
 ];
 
+/** The build runs this bundle, and does not ship it. */
+export const guideParserBundle = { ...guideParser, ...node, plugins: [descriptionsPlugin] };
+
 /** The npm package's bundles. */
 export const terminal = [
   {
@@ -177,7 +181,7 @@ export const terminal = [
     },
     banner: { js: "#!/usr/bin/env node" },
   },
-  ...sharedWithTerminal.map(lazyEntry),
+  lazyBundles(sharedWithTerminal),
   { entryPoints: libraries, outdir: "dist/libraries", ...page, format: "cjs", plugins: [usedEncodingModelsPlugin] },
   {
     entryPoints: ["src/programs/site/publishing.ts"],
@@ -186,7 +190,6 @@ export const terminal = [
     plugins: [loadedBeside("compiler/compiling", "reading/typesetting"), librariesPlugin, withoutFontMetricsPlugin],
     supported: { "dynamic-import": false },
   },
-  { ...guideParser, ...node, plugins: [descriptionsPlugin] },
   ...pages,
 ];
 
@@ -200,7 +203,7 @@ export const product = [
     plugins: [lazyPlugin, ...hostInWeb.plugins],
   },
   { entryPoints: ["src/programs/host/platform/lazy.ts"], outfile: "dist/lazy.js", ...hostInNode },
-  ...lazyModules.filter((module) => !sharedWithTerminal.includes(module)).map(lazyEntry),
+  lazyBundles(lazyModules.filter((module) => !sharedWithTerminal.includes(module))),
   {
     entryPoints: ["src/programs/host/node/real-programs/start-program.ts"],
     outfile: "dist/start-program.js",
@@ -217,7 +220,6 @@ export const product = [
     ...node,
   },
   { entryPoints: ["src/programs/host/node/network/guarded-fetch.ts"], outfile: "dist/guarded-fetch.js", ...node },
-  draftCheckBundle,
   // Each of these is one file, and so one request. The first two copy code that the session's chunks have too.
   pageScripts(
     {

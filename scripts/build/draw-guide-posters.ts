@@ -1,5 +1,5 @@
 // Draws a poster for each guide of the library from one of its own scenes, with its own names. The first season's
-// guides are each about one simulation, whose poster serves. The build bundles and runs this module (see posters.mjs).
+// guides are each about one simulation, whose poster serves.
 import { withCast } from "#simulator/lab-kit/story/cast";
 import { runOfScene } from "#simulator/lab-kit/scenes/guide-runs";
 import { restingPicture } from "#simulator/lab-kit/handles/resting-picture";

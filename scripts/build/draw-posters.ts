@@ -34,6 +34,7 @@ function drawPoster(lab: Lab | Study): Poster {
   return { light: draw("light"), dark: draw("dark") };
 }
 
-export const posterDrawers: ReadonlyMap<string, () => Poster> = new Map(
-  [...labs, ...studies].map((lab) => [lab.id, () => drawPoster(lab)]),
-);
+export const simulationPosters = (): Readonly<Record<string, Poster>> =>
+  Object.fromEntries([...labs, ...studies].map((lab) => [lab.id, drawPoster(lab)]));
+
+export { guidePosters } from "./draw-guide-posters";

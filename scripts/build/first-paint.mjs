@@ -1,6 +1,7 @@
 // Writes the pre-rendered parts of panels and websites, which must match the pages' bundles.
 import { mkdirSync, readdirSync, rmSync, writeFileSync } from "node:fs";
-import { importTypeScript } from "../import-typescript.mjs";
+import { importWithInputs } from "../import-typescript.mjs";
+import { guideFiles } from "./guides.mjs";
 
 const folder = "dist/first-paint";
 
@@ -9,24 +10,13 @@ const folder = "dist/first-paint";
  * publishes.
  */
 export async function writeFirstPaints({ hasPanels }) {
-  const inputs = [
-    "dist/parsed-guides.json",
-    ...readdirSync("sessions").flatMap((name) => (name.includes(".") ? [] : `sessions/${name}/season.md`)),
-  ];
-  const listInputs = {
-    name: "inputs",
-    setup: ({ onEnd }) => onEnd(({ metafile }) => void inputs.push(...Object.keys(metafile?.inputs ?? {}))),
-  };
-  const { posters, covers, entryPosters, opening } = await importTypeScript("scripts/build/prerender.ts", {
-    metafile: true,
-    splitting: true,
-    plugins: [listInputs],
-  });
+  const { exports, inputs } = await importWithInputs("scripts/build/prerender.ts", { splitting: true });
+  const { posters, covers, entryPosters, opening } = exports;
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
   for (const [id, html] of hasPanels ? posters() : []) writeFileSync(`${folder}/${id}.html`, html);
   writeFileSync(`${folder}/opening.html`, opening());
   for (const [id, html] of hasPanels ? entryPosters() : []) writeFileSync(`${folder}/entry-${id}.html`, html);
   writeFileSync(`${folder}/covers.json`, JSON.stringify(Object.fromEntries(covers())));
-  return { inputs, outputs: readdirSync(folder).map((name) => `${folder}/${name}`) };
+  return { inputs: [...inputs, ...guideFiles()], outputs: readdirSync(folder).map((name) => `${folder}/${name}`) };
 }

@@ -1,6 +1,6 @@
 // Writes the parsed built-in guides (see src/reading/session/preparsed.ts). Each is cached by its text and by the
 // parser's bundle, which includes the simulations' descriptions.
-import { readdirSync, readFileSync, writeFileSync } from "node:fs";
+import { globSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { basename, join } from "node:path";
 import { root } from "../project.mjs";
@@ -9,6 +9,9 @@ import { cached, hashOf } from "./cache.mjs";
 export const guideParser = { entryPoints: ["scripts/build/parse-guide.ts"], outfile: "out/parse-guide.cjs" };
 
 const require = createRequire(import.meta.url);
+
+/** Returns the files from which built-in-guides.ts reads the guides. */
+export const guideFiles = () => ["dist/parsed-guides.json", ...globSync("sessions/*/season.md")];
 
 /** Call this once `guideParser` has been built. */
 export async function writeParsedGuides() {

@@ -1,12 +1,13 @@
 // Writes the posters of simulations and guides, so that publishing runs no simulation: SVG in two themes for the
-// pages, and a small PNG for link previews, because chat apps ignore SVG. Both are cached between builds.
+// pages, and a small PNG for link previews, because chat apps ignore SVG.
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { createRequire } from "node:module";
 import { join } from "node:path";
 import { crc32, deflateSync, inflateSync } from "node:zlib";
-import { importTypeScript } from "../import-typescript.mjs";
+import { importWithInputs } from "../import-typescript.mjs";
 import { root } from "../project.mjs";
 import { cached } from "./cache.mjs";
+import { guideFiles } from "./guides.mjs";
 
 const read = (path) => readFileSync(join(root, path));
 const require = createRequire(import.meta.url);
@@ -55,36 +56,20 @@ function recompressed(png) {
   return result;
 }
 
-/**
- * Call this once the simulations' bundles have been built. A poster is redrawn when its simulation's own bundle
- * changes, and by a clean build, which also picks up changes to shared code.
- */
+/** Returns the files that it read and wrote. */
 export async function writePosters() {
-  rmSync(join(root, "dist/posters"), { recursive: true, force: true });
-  const tools = ["posters.mjs", "draw-posters.ts", "draw-guide-posters.ts"].map((name) =>
-    read(`scripts/build/${name}`),
-  );
-  let drawers;
-  const posters = {};
-  const bundles = [];
-  mkdirSync(join(root, "dist/posters"), { recursive: true });
-  for (const id of readdirSync(join(root, "dist/webview/labs")).flatMap((name) => /^(.*)\.js$/.exec(name)?.[1] ?? [])) {
-    const code = read(`dist/webview/labs/${id}.js`);
-    bundles.push(code);
-    const drawn = await cached("posters/svg", [...tools, code], async () => {
-      drawers ??= (await importTypeScript("scripts/build/draw-posters.ts")).posterDrawers;
-      return JSON.stringify(drawers.get(id)());
-    });
-    posters[id] = JSON.parse(drawn);
-    const { light } = posters[id];
-    writeFileSync(
-      join(root, `dist/posters/${id}.png`),
-      await cached("posters/png", [tools[0], light], () => previewOf(light)),
-    );
-  }
-  const ofGuides = await cached("posters/svg", [...tools, ...bundles, read("dist/parsed-guides.json")], async () =>
-    JSON.stringify((await importTypeScript("scripts/build/draw-guide-posters.ts")).guidePosters()),
-  );
-  writeFileSync(join(root, "dist/posters/posters.json"), JSON.stringify({ ...posters, ...JSON.parse(ofGuides) }));
-  writeFileSync(join(root, "dist/posters/idsrg-icon.png"), read("media/icon.png"));
+  const { exports, inputs } = await importWithInputs("scripts/build/draw-posters.ts");
+  const posters = exports.simulationPosters();
+  const folder = "dist/posters";
+  rmSync(folder, { recursive: true, force: true });
+  mkdirSync(folder, { recursive: true });
+  const tools = [read("scripts/build/posters.mjs"), read("package-lock.json")];
+  for (const [id, { light }] of Object.entries(posters))
+    writeFileSync(`${folder}/${id}.png`, await cached("posters", [...tools, light], () => previewOf(light)));
+  writeFileSync(`${folder}/posters.json`, JSON.stringify({ ...posters, ...exports.guidePosters() }));
+  writeFileSync(`${folder}/idsrg-icon.png`, read("media/icon.png"));
+  return {
+    inputs: [...inputs, ...guideFiles(), "media/icon.png"],
+    outputs: readdirSync(folder).map((name) => `${folder}/${name}`),
+  };
 }

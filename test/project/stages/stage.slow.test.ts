@@ -75,6 +75,14 @@ it("a rerun that is killed leaves the first failure standing", async () => {
   ]);
 });
 
+it("the report lists the files by their time, which includes loading them", async () => {
+  const wait = "await new Promise((resume) => setTimeout(resume, 1500));";
+  const text = await report(vitest, { a: PASSES, b: `${wait} ${PASSES}` });
+  const [, seconds] =
+    /costliest of 2 files.*\n +([\d.]+) s {2}b\.test\.mjs\n +[\d.]+ s {2}a\.test\.mjs\n/.exec(text) ?? [];
+  expect(Number(seconds)).toBeGreaterThanOrEqual(1.5);
+});
+
 it("a stage in which every test is skipped fails", async () => {
   expect(await report(vitest, { a: 'test.skip("skipped", () => {});' })).toContain("it ran no test");
 });

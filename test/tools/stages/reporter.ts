@@ -42,7 +42,13 @@ export class ResultsReporter implements Reporter {
     const file = module.relativeModuleId;
     const errors = [module, ...module.children.allSuites()].flatMap((suite) => suite.errors());
     if (errors.length > 0) this.#write({ is: "failed", title: file, file, message: errors.map(messageOf).join("\n") });
-    this.#write({ is: "over", title: file, file });
+    const { setupDuration, collectDuration, duration } = module.diagnostic();
+    this.#write({
+      is: "over",
+      title: file,
+      file,
+      seconds: Math.round(setupDuration + collectDuration + duration) / 1000,
+    });
   }
 
   onTestRunEnd(_: readonly TestModule[], unhandled: readonly SerializedError[]): void {

@@ -12,8 +12,9 @@ export interface Failure extends Subject {
 }
 
 export type Entry =
-  /** "over" marks the end of a file, and counts as neither a pass nor a failure. */
-  | ({ readonly is: "started" | "passed" | "skipped" | "over" } & Subject)
+  | ({ readonly is: "started" | "passed" | "skipped" } & Subject)
+  /** The end of a file, with the time that it took to load and run. It counts as neither a pass nor a failure. */
+  | ({ readonly is: "over"; readonly seconds: number } & Subject)
   | ({ readonly is: "failed" } & Failure)
   /** The last line of a stage that ran to completion. */
   | { readonly is: "ended" };
@@ -31,6 +32,7 @@ export const countResults = (entries: readonly Entry[]) => ({
   passed: entries.filter(({ is }) => is === "passed").length,
   skipped: entries.filter(({ is }) => is === "skipped").length,
   failures: entries.filter((entry) => entry.is === "failed"),
+  fileTimes: entries.flatMap((entry) => (entry.is === "over" ? { file: entry.title, seconds: entry.seconds } : [])),
   ended: entries.some(({ is }) => is === "ended"),
 });
 

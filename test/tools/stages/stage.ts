@@ -37,6 +37,7 @@ export interface Outcome {
   readonly failures: readonly Failure[];
   /** The failures in files that passed when they were run again. */
   readonly flaky: readonly Failure[];
+  readonly fileTimes: readonly { readonly file: string; readonly seconds: number }[];
 }
 
 export const notRun = (name: string, reason: string): Outcome => ({
@@ -45,6 +46,7 @@ export const notRun = (name: string, reason: string): Outcome => ({
   skipped: 0,
   failures: [{ title: name, message: `not run, because ${reason}` }],
   flaky: [],
+  fileTimes: [],
 });
 
 const failedFiles = (entries: readonly Entry[]): ReadonlySet<string> =>

@@ -8,10 +8,23 @@ const openingOf = (message: string): string => message.trim().split("\n").slice(
 const rowOf = (name: string, { seconds, passed, failures, skipped }: Outcome): string =>
   `${name.padEnd(14)}${seconds.toFixed(0).padStart(5)} s  ${passed} passed, ${failures.length} failed, ${skipped} skipped`;
 
+const COSTLIEST = 20;
+
+function costliestFiles(outcomes: readonly Outcome[]): readonly string[] {
+  const times = outcomes.flatMap(({ fileTimes }) => fileTimes).toSorted((a, b) => b.seconds - a.seconds);
+  if (times.length < 2) return [];
+  const total = times.reduce((sum, { seconds }) => sum + seconds, 0);
+  return [
+    `\n=== the costliest of ${times.length} files, which took ${total.toFixed(0)} s together`,
+    ...times.slice(0, COSTLIEST).map(({ file, seconds }) => `${seconds.toFixed(1).padStart(7)} s  ${file}`),
+  ];
+}
+
 export function summary(outcomes: ReadonlyMap<string, Outcome>): string {
   const all = [...outcomes.values()];
   const failures = all.flatMap((outcome) => outcome.failures);
   return [
+    ...costliestFiles(all),
     "\n=== summary",
     ...[...outcomes].map(([name, outcome]) => rowOf(name, outcome)),
     ...all

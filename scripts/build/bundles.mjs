@@ -219,6 +219,7 @@ export const product = [
     outfile: "dist/watch-subfolders.js",
     ...node,
   },
+  { entryPoints: ["src/programs/site/members-only-folder.ts"], outfile: "dist/members-only-folder.js", ...node },
   { entryPoints: ["src/programs/host/node/network/guarded-fetch.ts"], outfile: "dist/guarded-fetch.js", ...node },
   // Each of these is one file, and so one request. The first two copy code that the session's chunks have too.
   pageScripts(

@@ -38,8 +38,8 @@ export const movedTextFileOf = (fileName: string): string =>
 /** Returns where a session's minutes are stored while its season does not publish them. */
 export const minutesFileOf = (fileName: string): string => `${membersOnlyFolder}/minutes/${fileName}`;
 
-/** Makes Git ignore a members-only folder. The rules themselves are committed, so that they hold in every clone. */
-export const ignoreFile = { name: `${membersOnlyFolder}/.gitignore`, text: "*\n!.gitignore\n" };
+/** Every write into a members-only folder creates this file first. It ignores itself, so no branch removes it. */
+export const ignoreFile = { name: `${membersOnlyFolder}/.gitignore`, text: "*\n" };
 
 /** A site is internal only if every one of its seasons says so. */
 export const audienceOf = (seasons: readonly PublishingSettings[]): Audience =>

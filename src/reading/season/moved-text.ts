@@ -4,7 +4,7 @@ import { diffIndices } from "node-diff3";
 import { isObject, parseJson } from "#base/json";
 import { endingInBlankLine, withLineFeeds } from "../lossless";
 import { findFrontMatter } from "../markdown/front-matter";
-import { ignoreFile, movedTextFileOf } from "../publishing/audience";
+import { movedTextFileOf } from "../publishing/audience";
 
 /** A line of the public text that is not blank, as its text and the number of equal lines above it. */
 type Anchor = readonly [text: string, index: number];
@@ -140,7 +140,7 @@ export const linesLackingIn = (shown: string, whole: string): ReadonlySet<number
 
 /**
  * Returns the new texts, by path within the season, that reduce a file to `shown`. Write them in order, so that the
- * text is safe and ignored before it leaves its file.
+ * text is safe before it leaves its file.
  */
 export const textsAfterMove = (
   fileName: string,
@@ -148,7 +148,6 @@ export const textsAfterMove = (
   shown: string,
 ): ReadonlyMap<string, string> =>
   new Map([
-    [ignoreFile.name, ignoreFile.text],
     [movedTextFileOf(fileName), movedTextBetween(withMovedText(text, moved), shown)],
     [fileName, text.includes("\r\n") ? shown.replace(/\r?\n/g, "\r\n") : shown],
   ]);

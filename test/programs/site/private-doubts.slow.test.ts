@@ -82,7 +82,7 @@ it("puts moved text where Git ignores it, and keeps Windows line endings", async
   expect(textOf(site.folder)).toBe(session(1, "PLAIN1\n\nPLAIN2").replaceAll("\n", "\r\n"));
   const git = (...words: string[]): string => execFileSync("git", words, { cwd: site.root, encoding: "utf8" });
   git("init", "-q");
-  expect(git("add", "-n", "sessions").match(/members-only\/[^']*/g)).toEqual(["members-only/.gitignore"]);
+  expect(git("add", "-n", "sessions").match(/members-only\/[^']*/g)).toBeNull();
 });
 
 it("leaves the old site up while there is a doubt", async () => {

@@ -3,7 +3,7 @@ import * as vscode from "vscode";
 import { withoutAsker } from "#reading/meeting/floor-questions";
 import type { MinutesChange } from "#reading/minutes/minutes";
 import { splitMinutes, withMinutesSection, writeMinutes } from "#reading/minutes/write-minutes";
-import { ignoreFile, mayPublish, minutesFileOf } from "#reading/publishing/audience";
+import { mayPublish, minutesFileOf } from "#reading/publishing/audience";
 import { passesGate } from "#reading/publishing/gate";
 import { SharedTextFiles } from "../platform/shared-text-file";
 import type { SessionEntry } from "./catalogue";
@@ -35,8 +35,7 @@ export async function changeMinutes(
     changesTo(source)
       .map((each) => (withholdsAskers ? withoutAsker(each) : each))
       .reduce(writeMinutes, source);
-  const inSeason = (path: string): vscode.Uri => vscode.Uri.joinPath(vscode.Uri.parse(entry.folder, true), path);
-  const uri = inSeason(minutesFileOf(session.fileName));
+  const uri = vscode.Uri.joinPath(vscode.Uri.parse(entry.folder, true), minutesFileOf(session.fileName));
   const [stored, own] = await Promise.all([files.read(uri), files.read(vscode.Uri.parse(entry.uri, true))]);
   if (own === "") throw new Error(vscode.l10n.t("{0} is empty or no longer exists.", session.fileName));
   // A mark anywhere in the session may be meant to cover its minutes.
@@ -48,7 +47,6 @@ export async function changeMinutes(
   const earlier = isOwnClear ? splitMinutes(own).minutes : "";
   let result = withMinutesSection(stored, earlier);
   if (change(result) !== result) {
-    await files.change(inSeason(ignoreFile.name), (rules) => rules || ignoreFile.text);
     await files.change(uri, (source) => (result = change(withMinutesSection(source, earlier))), own);
     if (earlier !== "")
       await changeSession(library, entry, (source) => {

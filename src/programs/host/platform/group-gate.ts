@@ -7,6 +7,7 @@ import { hasPrivateTag, newPrivateLineTest } from "#reading/publishing/privacy";
 import { replaceWhole } from "./atomic-write";
 import { sharedFileAt } from "./editor-file";
 import { isSameFolder, listFolder, userHome } from "./files";
+import { ignoreMembersOnly } from "./ignore-rule";
 
 export interface Outgoing {
   readonly content: string | Uint8Array;
@@ -26,6 +27,7 @@ export function guardWrites(guard: (target: vscode.Uri) => Promise<void>): vscod
 
 export async function passGuards(target: vscode.Uri): Promise<void> {
   for (const guard of guards) await guard(target);
+  await ignoreMembersOnly(target);
 }
 
 /** Rejects with a message for the user if a guard objects, or if the content may not go into a group's folder. */

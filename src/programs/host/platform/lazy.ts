@@ -2,6 +2,7 @@
 // `require` a second file, so it uses lazy.web.ts instead.
 import type { startProgram } from "../node/real-programs/start-program";
 import type * as Publishing from "#programs/site/publishing";
+import type * as MembersOnly from "#programs/site/members-only-folder";
 import type * as Disk from "../node/disk/rename-over";
 import type * as Network from "../node/network/guarded-fetch";
 import type * as Watching from "../node/watching/watch-subfolders";
@@ -21,6 +22,8 @@ export const lazy = {
     | undefined,
   /** Undefined in a web extension host, which has no file system or sockets. */
   publishing: (() => import("#programs/site/publishing")) as (() => Promise<typeof Publishing>) | undefined,
+  /** Undefined in a web extension host, which has no file system. */
+  membersOnly: (() => import("#programs/site/members-only-folder")) as (() => Promise<typeof MembersOnly>) | undefined,
   /** Undefined in a web extension host, which has no file system. */
   disk: (() => import("../node/disk/rename-over")) as (() => Promise<typeof Disk>) | undefined,
   /** Undefined in a web extension host, which has no file system. */

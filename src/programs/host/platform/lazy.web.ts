@@ -15,6 +15,7 @@ export const lazy: typeof inNode = {
   compiling: () => loadCached("compiling"),
   programs: undefined,
   publishing: undefined,
+  membersOnly: undefined,
   disk: undefined,
   watching: undefined,
   network: undefined,

@@ -7,7 +7,7 @@ import { keepingLineEndings, withLineFeeds } from "#reading/lossless";
 import { findFrontMatter } from "#reading/markdown/front-matter";
 import { allBlocks, readIntendedBlocks } from "#reading/markdown/block-model";
 import type { DoubtKind } from "#reading/model/doubt";
-import { ignoreFile, movedTextFileOf } from "#reading/publishing/audience";
+import { movedTextFileOf } from "#reading/publishing/audience";
 import { doubtReasons, findDoubts, type GateRules, publicComment } from "#reading/publishing/gate";
 import { splitLocation } from "#reading/publishing/location";
 import { withoutPrivateTags } from "#reading/publishing/privacy";
@@ -16,6 +16,7 @@ import { fieldsOf } from "#reading/season/members-only";
 import { editField, quoted, setField, type TextEdit } from "#reading/session/edit-front-matter";
 import { type Extent, extentOf, withBareHeading } from "./extent";
 import { readTextSync } from "../files";
+import { ignoreMembersOnly } from "../write/ignore-rule";
 import { createFolder, editFiles, explainingFailure } from "../write/write-files";
 
 interface Answer {
@@ -210,7 +211,7 @@ export function attachmentDoubts(
   const moveFile = (): void => {
     const target = join(folder, movedTextFileOf(name));
     if (existsSync(target)) throw new Error(`${target} already exists. Rename one of the two files.`);
-    writeTexts({ folder, fileName: "", source: "" }, new Map([[ignoreFile.name, ignoreFile.text]]));
+    ignoreMembersOnly(target);
     createFolder(dirname(target));
     explainingFailure(path, () => renameSync(path, target));
   };

@@ -11,7 +11,6 @@ import { withMinutesSection } from "#reading/minutes/write-minutes";
 import { withdrawnQuestions } from "#reading/minutes/withdrawn-minutes";
 import {
   audienceOf,
-  ignoreFile,
   mayPublish,
   membersOnlyFolder,
   minutesFileOf,
@@ -219,9 +218,7 @@ async function moveFromOtherFiles(move: Move, { folder, source = "", files, page
   }
   const ideas = `../${ideasFileName}`;
   if (!isInSessions(folder)) return;
-  const { length } = move.moved;
   move.reduce(ideas, withoutPrivateFields(withLineFeeds(move.read(ideas))), `../${movedTextFileOf(ideasFileName)}`);
-  if (move.moved.length > length) move.set(`../${ignoreFile.name}`, ignoreFile.text);
 }
 
 /** A guide folder must not name the calls of the seasons beside it, whatever it says that it publishes. */
@@ -256,10 +253,7 @@ export async function movePrivateText(
   await moveFromOtherFiles(move, stored);
   const changes = move.changes();
   if (changes.length === 0) return move.moved;
-  const added = [
-    [ignoreFile.name, ignoreFile.text],
-    [recordFile, JSON.stringify(changes)],
-  ] as const;
+  const added = [[recordFile, JSON.stringify(changes)]] as const;
   apply(folder, [
     ...added.map(([name, after]) => ({ name, before: readTextSync(join(folder, name)), after })),
     ...changes,

@@ -6,14 +6,12 @@ import { dirname, join, resolve } from "node:path";
 import { promisify } from "node:util";
 import { namesIn } from "#reading/importer/season/plan";
 import { readStored, storedChanges, wholeTexts } from "#reading/importer/season/private-details";
-import { ignoreFile, mayPublish, membersOnlyFolder } from "#reading/publishing/audience";
+import { mayPublish, membersOnlyFolder } from "#reading/publishing/audience";
 import { localFiles } from "../local-files";
 import { projectRootOf, type SeasonFolder } from "../read/read-season-folder";
+import { ignoreMembersOnly, repositoryOf } from "./ignore-rule";
 import { workflowPath } from "./workflow";
 import { editFiles } from "./write-files";
-
-const isInRepository = (folder: string): boolean =>
-  existsSync(join(folder, ".git")) || (dirname(folder) !== folder && isInRepository(dirname(folder)));
 
 /**
  * Keeps these seasons' calls, extra columns and members-only papers out of Git. Returns a message for each move, and
@@ -27,9 +25,9 @@ export async function keepOutOfGit(
   for (const season of seasons) {
     const { folder } = season;
     const project = projectRootOf(folder);
-    if (!isInRepository(resolve(project)) && !existsSync(join(project, workflowPath))) continue;
+    if (repositoryOf(project) === undefined && !existsSync(join(project, workflowPath))) continue;
     const isSaved = !unsaved.some((file) => resolve(dirname(file)) === resolve(folder));
-    ignoreMembersOnly(folder);
+    if (existsSync(join(folder, membersOnlyFolder))) ignoreMembersOnly(join(folder, membersOnlyFolder));
     messages.push(isSaved ? await moveDetails(season) : undefined, await ignorePapers(project));
   }
   return [...new Set(messages.flatMap((message) => message || []))];
@@ -44,23 +42,17 @@ async function moveDetails({ folder, season }: SeasonFolder): Promise<string> {
   return notice && `${folder}: ${notice}`;
 }
 
-/** The folder may have been made by hand. */
-function ignoreMembersOnly(parent: string): void {
-  const path = join(parent, ignoreFile.name);
-  if (existsSync(dirname(path)) && !existsSync(path)) editFiles([{ path, before: undefined, after: ignoreFile.text }]);
-}
-
 async function ignorePapers(project: string): Promise<string | undefined> {
   const papers = `papers/${membersOnlyFolder}`;
   if (!existsSync(join(project, papers))) return undefined;
-  ignoreMembersOnly(join(project, "papers"));
+  ignoreMembersOnly(join(project, papers));
   if (!(await isTracked(project, `:(icase)${papers}/*.pdf`))) return undefined;
   return `Git already tracks the PDFs in ${papers}. To stop that, run “git rm --cached ${papers}/*.pdf”.`;
 }
 
 async function isTracked(project: string, pattern: string): Promise<boolean> {
   // On a Mac without the developer tools, running Git raises a prompt to install them.
-  if (!isInRepository(resolve(project))) return false;
+  if (repositoryOf(project) === undefined) return false;
   // The folder may be untrusted, and its configuration can name programs for watching files and for fetching.
   const options = ["-c", "core.fsmonitor=false", "-C", project];
   const env = { ...process.env, GIT_ALLOW_PROTOCOL: "none" };

@@ -6,6 +6,7 @@ import * as fs from "node:fs";
 import { basename, dirname, join } from "node:path";
 import { describeSaveError, errorWithRemedy, retryWaitMs } from "#base/save-error";
 import { decodeText } from "#reading/decode-text";
+import { ignoreMembersOnly } from "./ignore-rule";
 
 /** An edit of a file that people also edit. It follows a symbolic link, and keeps permissions and a byte order mark. */
 export interface FileEdit {
@@ -27,6 +28,7 @@ interface TempFile {
 
 /** Applies the edits in order. Refuses them if a file has changed since it was read, or is not UTF-8. */
 export function editFiles(edits: readonly FileEdit[]): void {
+  for (const { path } of edits) explainingFailure(path, () => ignoreMembersOnly(path));
   const temps = edits.map(({ path, before, after }) =>
     explainingFailure(path, (): TempFile => {
       const check = (): Buffer | undefined => readUnchanged(path, before);

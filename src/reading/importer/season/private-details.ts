@@ -2,7 +2,7 @@
 // texts. This module turns those into the *stored* texts, in which such details are in the ignored folder, and back.
 import { escapeRegExp, lettersAndDigits } from "#base/text";
 import { findFrontMatter } from "#reading/markdown/front-matter";
-import { detailsFile, ignoreFile, membersOnlyFolder, movedTextFileOf } from "#reading/publishing/audience";
+import { detailsFile, isMembersOnly, membersOnlyFolder, movedTextFileOf } from "#reading/publishing/audience";
 import { type CallTest, callTest, definiteCallTest } from "#reading/publishing/calls";
 import { joinLocation, type Location, publicPart, splitLocation } from "#reading/publishing/location";
 import { hasPrivateTag, withoutPrivateTags } from "#reading/publishing/privacy";
@@ -45,7 +45,7 @@ export async function readStored<Location>(
   names: readonly string[] = [],
 ): Promise<FileTexts> {
   const own = ["season.md", ...names, ...records];
-  const all = new Set([...own, ...own.map(ignored), detailsFile, ignoreFile.name]);
+  const all = new Set([...own, ...own.map(ignored), detailsFile]);
   const read = async (name: string) => ({ name, text: await files.read(files.join(folder, name)) });
   const texts = await Promise.all([...all].map(read));
   return new Map(texts.flatMap(({ name, text }) => (text === undefined ? [] : [[name, text]])));
@@ -214,7 +214,8 @@ export function storedChanges(stored: FileTexts, whole: FileTexts): StoredChange
     new Map([...texts].filter(([name, text]) => text !== stored.get(name)));
   const settings = fieldsOf(whole.get("season.md") ?? "");
   // Details that have once been kept out of Git do not return to it merely because the audience changes.
-  if (settings.audience === "internal" && !stored.has(ignoreFile.name)) return { texts: changed(whole), notice: "" };
+  if (settings.audience === "internal" && ![...stored.keys()].some(isMembersOnly))
+    return { texts: changed(whole), notice: "" };
   const before = detailsIn(stored);
   const rules = rulesFor(whole, settings, before);
   const was = wholeTexts(stored);
@@ -233,12 +234,8 @@ export function storedChanges(stored: FileTexts, whole: FileTexts): StoredChange
   }
   const isPagePrivate = rules.isPagePrivate || quotesMovedText(whole.get(pageFileName) ?? "", stored);
   if (isPagePrivate && stored.get(pageFileName)) moved.push(pageFileName);
-  const hasDetails = details.size > 0 || stored.has(detailsFile);
   const isDetailsChanged = JSON.stringify([...details]) !== JSON.stringify(Object.entries(before));
   const texts = changed([
-    ...((hasDetails || isPagePrivate) && !stored.has(ignoreFile.name)
-      ? [[ignoreFile.name, ignoreFile.text] as const]
-      : []),
     ...(isDetailsChanged ? [[detailsFile, formatDetails(Object.fromEntries(details))] as const] : []),
     ...own,
     ...storedRecords(stored, whole, own, { ...rules, isPagePrivate }),

@@ -107,7 +107,7 @@ it("offers an internal site the organiser's own PDF with a warning, and shares n
     { label: "A proof", detail: expect.stringMatching(/highlights and comments .*Private.scribbled\.pdf$/) },
   ]);
   expect(filesWith("in my hand")).toEqual(["papers/members-only/a-proof.pdf"]);
-  expect(filesWith("*\n!.gitignore")).toEqual(["papers/members-only/.gitignore"]);
+  expect(filesWith("*\n")).toContain("papers/members-only/.gitignore");
   expect(filesWith('kind: paper, title: A proof, authors: [], file: "../../papers/members-only/a-proof.pdf"')).toEqual([
     "sessions/web/1.md",
   ]);

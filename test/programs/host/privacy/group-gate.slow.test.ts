@@ -58,6 +58,7 @@ describe("the code", () => {
       "host/panels/planner/planned-pdfs.ts": "copies the PDFs that the organiser has added to the plan",
       "host/platform/editor-file.ts": "performs the writes of SharedTextFiles and writeWhole",
       "host/platform/group-gate.ts": "is the gate",
+      "host/platform/ignore-rule.ts": "a fixed rule for Git, which the gate itself writes",
       "host/platform/mcp-command.ts": "writes a launcher in the extension's storage",
       "host/platform/shared-text-file.ts": "passes the gate before each change",
     };
@@ -130,6 +131,7 @@ describe("the code", () => {
       [
         "compat/move-private-text",
         "check/doubts",
+        "write/ignore-rule",
         "write/output-folder",
         "write/record-audience",
         "write/repository",

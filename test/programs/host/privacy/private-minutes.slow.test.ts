@@ -43,7 +43,7 @@ it.each([
   expect((await sync(typed))?.["meeting.idea"]?.text).toBe("- New");
   await paste({ text: "General discussion", lines: ["Pasted"] });
   expect([holding("- New"), holding("- Pasted")]).toEqual([[file], [file]]);
-  expect(texts()["members-only/.gitignore"]).toBe(file === minutesFile ? "*\n!.gitignore\n" : undefined);
+  expect(texts()["members-only/.gitignore"]).toBe(file === minutesFile ? "*\n" : undefined);
 });
 
 it("goes on writing to the minutes' own file after the season has begun to publish them", async () => {

@@ -3,7 +3,7 @@
 import * as vscode from "vscode";
 import { isSavedArticle } from "#reading/articles/marks";
 import { attachPdf } from "#reading/planner/write-plan";
-import { ignoreFile, mayPublish, membersOnlyFolder } from "#reading/publishing/audience";
+import { mayPublish, membersOnlyFolder } from "#reading/publishing/audience";
 import { publicSession } from "#reading/publishing/privacy";
 import { isArticle } from "#reading/model/reading-kind";
 import type { Reading, ReadingKind } from "#reading/model/session";
@@ -124,10 +124,6 @@ async function attach(copy: PersonalCopy): Promise<void> {
   const names = await listFolder(vscode.Uri.joinPath(season, papers));
   const taken = new Set(names.map((name) => name.toLowerCase().replace(/\.pdf$/, "")));
   const path = `${papers}/${claimUniqueName(stemOf(reading), taken)}.pdf`;
-  if (isMembersOnly(copy))
-    await applyChanges(season, [
-      { name: `../../papers/${ignoreFile.name}`, change: (text) => text || ignoreFile.text },
-    ]);
   await writeWhole(vscode.Uri.joinPath(season, path), bytes);
   await applyChanges(season, [{ name: entry.session.fileName, change: attachPdf(reading.id, path, kindOf(copy)) }]);
 }

@@ -29,8 +29,9 @@ export const commentaryContract = {
     params: z.extend(readingSchema, {
       model: z.string(),
       brief: z.optional(markdown),
-      remarks: z.array(z.object({ heading: z.string(), markdown })),
+      remarks: z.readonly(z.array(z.object({ heading: z.string(), markdown }))),
       isFinished: z.boolean(),
+      withdrawn: z.optional(z.readonly(z.array(markdown))),
     }),
   },
   /** Writes a simulation that has passed the gate beside the file, and adds its remarks. Returns its id. */

@@ -39,13 +39,26 @@ export interface CommentaryProgress {
   readonly replyCount: number;
   /** The number of remarks that could not be placed. */
   readonly droppedCount: number;
-  /** The remarks read from the current reply. A count would not do, because its start may prove to be reasoning. */
+  /** The brief and the remarks read from the current reply, whose start may yet prove to be reasoning. */
   readonly sources: readonly string[];
+  /** The Markdown that has been saved for them. */
+  readonly written: readonly string[];
   /** A reply in which nothing was found, and which the next request asks to have in the right form. */
   readonly unreadable?: string | undefined;
 }
 
 export type CommentaryChange = CommentaryAddition & { readonly model: string };
+
+/** Returns one addition that has the effect of two. */
+export function combinedAdditions(earlier: CommentaryAddition, later: CommentaryAddition): CommentaryAddition {
+  const { withdrawn = [] } = later;
+  return {
+    brief: withdrawn.includes(earlier.brief ?? "") ? later.brief : (earlier.brief ?? later.brief),
+    remarks: [...earlier.remarks.filter(({ markdown }) => !withdrawn.includes(markdown)), ...later.remarks],
+    isFinished: earlier.isFinished || later.isFinished,
+    withdrawn: [...(earlier.withdrawn ?? []), ...withdrawn],
+  };
+}
 
 export const noProgress: CommentaryProgress = {
   consentKey: "",
@@ -55,6 +68,7 @@ export const noProgress: CommentaryProgress = {
   replyCount: 0,
   droppedCount: 0,
   sources: [],
+  written: [],
 };
 
 /** A normal reply has about 20,000 characters. */
@@ -77,7 +91,8 @@ export function commentaryTask(
 ): Prepared<CommentaryProgress, CommentaryChange> {
   const { title, consentKey, remarked, passages } = subject;
   const kept = before.consentKey === consentKey ? before : noProgress;
-  const progress = { ...kept, consentKey, remarked, hasBrief: kept.hasBrief || subject.hasBrief, sources: [] };
+  const hasBrief = kept.hasBrief || subject.hasBrief;
+  const progress = { ...kept, consentKey, remarked, hasBrief, sources: [], written: [] };
   const requestsWithin = ({ room, takesPictures }: Limits): readonly CommentaryRequest[] | undefined => {
     const drawings = passages.floats
       .filter(({ name }) => takesPictures && !name.startsWith("Table"))
@@ -136,7 +151,7 @@ function place(sources: readonly string[], subject: CommentarySubject, before: C
     remarked.push(span);
     remarks.push({ heading, markdown });
   }
-  return { remarks, progress: { ...before, remarked, droppedCount, sources: [...before.sources, ...sources] } };
+  return { remarks, progress: { ...before, remarked, droppedCount } };
 }
 
 /** `start` is the progress when the request was sent, and `now` includes what has been read of its reply. */
@@ -144,15 +159,22 @@ function read(
   subject: CommentarySubject,
   { end, isExcerpt }: CommentaryRequest,
   { text, model, ending }: Received,
-  { start, now }: Readonly<Record<"start" | "now", CommentaryProgress>>,
+  { start, now: latest }: Readonly<Record<"start" | "now", CommentaryProgress>>,
 ): Outcome<CommentaryProgress, CommentaryChange> {
   const reply = readCommentaryReply(text, ending === "whole");
+  const sources = [...(reply.brief === undefined ? [] : [reply.brief]), ...reply.remarks];
+  // A closing tag has shown that what came before it was reasoning.
+  const isRetracted = latest.sources.some((source) => !sources.includes(source));
+  const now = isRetracted ? start : latest;
+  const withdrawn = isRetracted ? latest.written : [];
   const markdown = !now.hasBrief && reply.brief !== undefined ? briefMarkdown(reply.brief, subject) : "";
   const brief = markdown === "" ? undefined : isExcerpt ? `${markdown}\n\n${excerptNote}` : markdown;
   const unread = reply.remarks.filter((source) => !now.sources.includes(source));
   const { remarks, progress: placed } = place(unread, subject, now);
-  const changes = brief !== undefined || remarks.length > 0 ? [{ model, brief, remarks, isFinished: false }] : [];
-  const progress = { ...placed, hasBrief: now.hasBrief || brief !== undefined, unreadable: undefined };
+  const texts = [...(brief === undefined ? [] : [brief]), ...remarks.map((remark) => remark.markdown)];
+  const changes = texts.length + withdrawn.length > 0 ? [{ model, brief, remarks, withdrawn, isFinished: false }] : [];
+  const hasBrief = now.hasBrief || brief !== undefined;
+  const progress = { ...placed, hasBrief, sources, written: [...now.written, ...texts], unreadable: undefined };
   if (ending === "open" || ending === "broken") return { progress, changes, next: "more" };
 
   const from = reachOf(start, subject);

@@ -62,13 +62,23 @@ export interface CommentaryAddition {
   readonly brief?: string | undefined;
   readonly remarks: readonly WrittenRemark[];
   readonly isFinished: boolean;
+  /** The Markdown of a brief and of remarks that were added earlier, and proved to be the model's reasoning. */
+  readonly withdrawn?: readonly string[] | undefined;
+}
+
+/** Removes a text that the reader has not corrected, and its heading if nothing else is below that. */
+function withoutWritten(body: string, markdown: string): string {
+  const at = body.indexOf(`\n\n${markdown}\n`);
+  if (at < 0) return body;
+  const [above, below] = [body.slice(0, at), body.slice(at + markdown.length + 2)];
+  return (/^\s*(?:## |$)/.test(below) ? above.replace(/\n+## [^\n]*$/, "") : above) + below;
 }
 
 /** `text` is empty for a new file. */
 export const withAddition = (text: string, header: CommentaryHeader, addition: CommentaryAddition): string =>
   keepingLineEndings(text || `---\n${yamlFields(header)}${unfinishedLine}---\n`, (before) => {
     const head = before.slice(0, findFrontMatter(before)?.bodyOffset ?? 0);
-    let body = before.slice(head.length);
+    let body = (addition.withdrawn ?? []).reduce(withoutWritten, before.slice(head.length));
     if (addition.brief && !body.split("\n").includes(`## ${briefHeading}`))
       body = `\n## ${briefHeading}\n\n${addition.brief}\n${body}`;
     for (const { heading, markdown } of addition.remarks) {

@@ -3,7 +3,7 @@ import * as fc from "fast-check";
 import { describe, expect, it } from "vitest";
 import { type AnswerChange, type AnswerProgress, answerTask, withChange } from "#reading/ask/answer-task";
 import { writeRemark } from "#reading/ask/commentary-reply";
-import { type CommentaryChange, commentaryTask, noProgress } from "#reading/ask/commentary-task";
+import { combinedAdditions, type CommentaryChange, commentaryTask, noProgress } from "#reading/ask/commentary-task";
 import {
   type ConversationEvent,
   type ConversationState,
@@ -214,8 +214,8 @@ describe("a commentary", () => {
         );
       },
       save: (changes) => {
-        for (const { model, ...change } of changes)
-          file.text = withAddition(file.text, { title: "Locks", model } as never, change);
+        const addition = changes.reduce(combinedAdditions, { remarks: [], isFinished: false });
+        file.text = withAddition(file.text, { title: "Locks", model: changes[0]?.model } as never, addition);
       },
     });
     return { world, file, inFile };
@@ -314,6 +314,37 @@ describe("a commentary", () => {
       .receive({ text: `${on(9998)}${on(9999)}Remark: Hm.\n` })
       .answer(`</think>\n${wholeReply}`);
     expect(inFile()).toEqual(cases);
+  });
+
+  describe("whose untagged reasoning is in the form of a reply", () => {
+    const rejected = on(cases[0]!).replace("Because it must.", "No, one vote is enough.");
+    const doubt = "Remark: hmm, that is wrong. Let me redo it.\n";
+    const clean = open();
+    clean.world.ask().allow().answer(wholeReply);
+
+    it.each([
+      ["a remark", true, rejected + doubt],
+      ["a brief", true, `Idea: Locks are eternal.\n${rejected}${on(cases[1]!)}${doubt}`],
+      ["a brief", false, `Idea: Locks are eternal.\n${rejected}${doubt}`],
+    ])("withdraws %s at the closing tag (already saved: %s), and saves the correction", (_, isSaved, reasoning) => {
+      const { world, file } = open();
+      world.ask().allow();
+      for (const text of `${reasoning}</think>\n${wholeReply}`.match(/[^]{1,9}/g)!) {
+        world.receive({ text });
+        if (isSaved) world.settle();
+      }
+      world.answer("");
+      expect(file.text).toBe(clean.file.text);
+    });
+
+    it("keeps a withdrawn remark that the reader has corrected", () => {
+      const { world, file } = open();
+      world.ask().allow();
+      world.receive({ text: rejected + doubt }).settle();
+      file.text = file.text.replace("is enough.", "is not enough.");
+      world.answer(`</think>\n${wholeReply}`);
+      expect(file.text).toContain("one vote is not enough");
+    });
   });
 
   it("makes a last attempt to save when its failure is closed", () => {

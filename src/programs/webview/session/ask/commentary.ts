@@ -1,6 +1,7 @@
 // "Explain this paper": reads what the commentary's file has so far, adds to it, and may then ask for a simulation.
 import { formatCount } from "#base/text";
 import {
+  combinedAdditions,
   type CommentaryChange,
   type CommentaryProgress,
   commentaryTask,
@@ -44,15 +45,9 @@ export function writeCommentary(props: PaperTaskProps, simulates: boolean): void
     return commentaryTask({ ...paper, hasBrief, remarked: remarks.map(({ span }) => span), deleted }, progress);
   };
   const save = async (changes: readonly CommentaryChange[]): Promise<void> => {
-    const isFinished = changes.some((change) => change.isFinished);
-    await editor("addToCommentary", {
-      reading: reading.id,
-      model: changes[0]?.model ?? "",
-      brief: changes.find(({ brief }) => brief !== undefined)?.brief,
-      remarks: changes.flatMap(({ remarks }) => remarks),
-      isFinished,
-    });
-    if (!isFinished) return;
+    const addition = changes.reduce(combinedAdditions, { remarks: [], isFinished: false });
+    await editor("addToCommentary", { reading: reading.id, model: changes[0]?.model ?? "", ...addition });
+    if (!addition.isFinished) return;
     const { progress, route } = conversation.state;
     announceEnd(progress);
     if (simulation.state.isWanted) writeSimulation(props, { route });

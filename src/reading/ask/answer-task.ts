@@ -159,7 +159,8 @@ function read(
   const text = withoutGivingUp(whole);
   const isPasted = model === pastedModel;
   const isWhole = ending === "whole" && (isPasted || givesUp(source) || !breaksOff(source));
-  const reply = withOfferedPicture(readReply(text, isWhole), parts.menu);
+  const isInPaper = (words: string): boolean => cite?.(words) !== undefined;
+  const reply = withOfferedPicture(readReply(text, isWhole, isInPaper), parts.menu);
   if (reply.blocks.length === 0 && !reply.isPaperSilent)
     return { ...unchanged, next: isPasted ? retryable("There is no answer in that text.") : emptyReply(model) };
   const citesSteps = stepsCitedIn(reply).length > 0;

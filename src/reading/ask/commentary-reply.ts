@@ -14,7 +14,7 @@ import { briefNames, briefPattern, labelled, outdented, remarkFields } from "./c
 import { findEvidence } from "./evidence";
 import { findQuotation, quotedParts } from "./find-quotation";
 import { type AnswerPicture, pictureOf } from "./pictures";
-import { beyondLabel, readReply, silenceLabel } from "./reply";
+import { beyondLabel, readReply, type Reply, silenceLabel } from "./reply";
 import { byItem, type ReplyBlock } from "./reply-blocks";
 import { type Inline, plain, tidied, wordsOf } from "./reply-inlines";
 import { inlinesMarkdown, notFound } from "./saved-reply";
@@ -39,6 +39,16 @@ const briefLabels = [
 /** A label that starts with "!" would make a callout, such as "[!private]", and one with "^" a footnote. */
 export const link = (label: string, destination: string): string =>
   `[${label.replace(/^[!^]/, "\\$&")}](${destination})`;
+
+/** Reads a finished part of a reply on this paper. */
+export const readOnPaper = (text: string, { passages }: CommentarySetting): Reply =>
+  readReply(text, true, (words) => findEvidence(words, passages, 0) !== undefined);
+
+/** Returns a line without its Markdown and its evidence. */
+export const plainWords = (line: string, setting: CommentarySetting): string =>
+  readOnPaper(line, setting)
+    .blocks.map(({ inlines }) => wordsOf(inlines))
+    .join(" ");
 
 /** Makes each claim whose evidence is in the paper a link, whose title has the paper's own words. */
 function claimsMarkdown(inlines: readonly Inline[], { passages, labels }: CommentarySetting, near: number): string {
@@ -97,7 +107,7 @@ export function briefMarkdown(source: string, setting: CommentarySetting): strin
     const pattern = labelled(names, "im");
     const blocks = parts
       .filter((part) => part.search(pattern) === 0)
-      .flatMap((part) => readReply(outdented(part.replace(pattern, "")), true).blocks);
+      .flatMap((part) => readOnPaper(outdented(part.replace(pattern, "")), setting).blocks);
     return blocks.length > 0 ? `**${label}:** ${joinedMarkdown(blocks, 0, setting, 0)}` : [];
   });
   return withoutMarks(paragraphs.join("\n\n"));
@@ -189,16 +199,14 @@ function answerMarkdown(blocks: readonly ReplyBlock[], setting: CommentarySettin
 export function writeRemark(source: string, setting: CommentarySetting): PlacedRemark | undefined {
   const { passages, labels, figures } = setting;
   const fields = remarkFields(source);
-  const hasParagraph = readReply(fields.answer, true).blocks.some(
+  const hasParagraph = readOnPaper(fields.answer, setting).blocks.some(
     ({ items, isBeyond }) => items.length === 0 && !isBeyond,
   );
   const [quoted, runOn] = hasParagraph ? [fields.passage, ""] : splitRunOn(fields.passage, passages);
-  const title = readReply(fields.title, true)
-    .blocks.map(({ inlines }) => wordsOf(inlines))
-    .join(" ");
+  const title = plainWords(fields.title, setting);
   const fragments = fragmentsOf(quoted, passages);
   const located = locatePassage(fragments, passages);
-  const reply = readReply(`${runOn}\n${fields.answer}`, true);
+  const reply = readOnPaper(`${runOn}\n${fields.answer}`, setting);
   if (!located || reply.blocks.length === 0) return undefined;
   const { span } = located;
   const figure = pictureOf(reply, figures);

@@ -12,8 +12,10 @@ const wordsAroundGapMin = 5;
 const omissionMax = 300;
 
 /** Chinese and Japanese have no spaces, and about two characters to a word. */
-export const isQuotable = (words: string): boolean =>
-  (words.match(/[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]{1,2}|\S+/gu)?.length ?? 0) >= wordsMin;
+export const countWords = (text: string): number =>
+  text.match(/[\p{sc=Han}\p{sc=Hiragana}\p{sc=Katakana}]{1,2}|\S+/gu)?.length ?? 0;
+
+export const isQuotable = (words: string): boolean => countWords(words) >= wordsMin;
 
 const location = String.raw`(?:pp?\.|page|§|sec(?:tion|\.))\s*[\w.:–-]+`;
 const addedLocation = new RegExp(

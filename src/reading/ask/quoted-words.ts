@@ -1,53 +1,34 @@
 // Decides which words of a line the model attributes to the paper, and which of those are part of its sentence.
 import { findQuotations } from "../papers/quotations/quotations";
 import { isQuotable } from "./find-quotation";
+import { endsSentence, type QuotationRole, roleOf } from "./quotation-role";
 import { type Inline, plain } from "./reply-inlines";
 import { citedSteps, stepsText } from "./step-citations";
 
-/** Words that cannot end a clause, so that the quotation after them must complete it. */
-const openEnding = new RegExp(
-  String.raw`(?:^|[:：,—–(=]|\b(?:${[
-    "an?|the|its|their|of|from|to|by|with|as|at|for|into|than|in|on|about|between|within|via|using|like|namely",
-    "and|or|but|because|since|if|when|where|whether|unless|until|while",
-    "is|are|was|were|be|has|have|can|must|will|may|should|uses|needs|said|called|wrote",
-    "(?:say|require|assume|provide|ensure|give|take|keep|contain|include|become|choose|allow|describe|propose)s?",
-    "(?:is|say|state|write|note|claim|report|show|argue|mean|assume|require|ensure|guarantee|believe)s? that",
-  ].join("|")}))\s*$`,
-  "i",
-);
-/** Words that carry a sentence on, as opposed to starting another clause. */
-const continuation = /^ (?!(?:and|or|but|so|because|since|while|whereas|which|although|though|yet|then)\b)\p{Ll}/u;
+/** Returns whether the paper has a quotation. */
+export type PaperTest = (words: string) => boolean;
 
-/** The numbers, and the first letters of the words that carry meaning. */
-const stemsIn = (text: string): readonly string[] =>
-  (text.toLowerCase().match(/\d+|[\p{L}\p{M}]{3,}/gu) ?? [])
-    .filter((word) => !/^(?:the|and|for|that|this|are|was|has|its|with|from|than|not)$/.test(word))
-    .map((word) => word.replace(/s$/, "").slice(0, 4));
-
-type Role = "citation" | "part" | "aside";
-
-/**
- * Words in braces are shown unless they are plainly a citation: they follow a clause, end it, and echo it. So a
- * language or a phrasing that these patterns do not know gets an aside, which reads well either way.
- */
-function roleOf(words: string, before: string, after: string): Role {
-  const opensSentence = /\p{STerm}\s+$/u.test(before) && (continuation.test(after) || /^[.,]/.test(after));
-  if (opensSentence || openEnding.test(before)) return "part";
-  const clause = stemsIn(before.split(/[.?!;,] (?=\S)/).at(-1) ?? "");
-  const isEcho = stemsIn(words).some((stem) => clause.includes(stem));
-  return isEcho && isQuotable(words) && !continuation.test(after) ? "citation" : "aside";
-}
+/** `isQuoted` is set on the paper's words that are shown in quotation marks of ours. */
+type Piece = Inline & { readonly isQuoted?: true };
 
 /** What precedes a cited step that is part of its sentence. */
 const beforeStepName = /(?:\(|\b(?:at|in|after|before|until|by|from|since|see) )$/i;
 
-function withBracedWords(inlines: readonly Inline[]): readonly Inline[] {
+/**
+ * Words in braces are hidden behind their link only if the paper has them and the sentence does not need them. Any
+ * others are shown: in quotation marks if they are the paper's, and in brackets unless they complete the sentence.
+ */
+function withBracedWords(inlines: readonly Inline[], isInPaper: PaperTest): readonly Piece[] {
   let before = "";
-  let role: Role | undefined;
-  return inlines.flatMap((inline, at) => {
+  let role: QuotationRole | undefined;
+  let hasOwnStop = false;
+  return inlines.flatMap((inline, at): readonly Piece[] => {
     if (inline.kind !== "evidence") {
-      before += inline.text;
-      return inline;
+      // A model may put a full stop on each side of a citation.
+      const text = hasOwnStop ? inline.text.replace(/^[.。]/, "") : inline.text;
+      hasOwnStop = false;
+      before += text;
+      return [{ ...inline, text }];
     }
     const words = inline.text.replaceAll(/^["“]|["”]$/g, "");
     if (words === "") return [];
@@ -59,11 +40,17 @@ function withBracedWords(inlines: readonly Inline[]): readonly Inline[] {
       return isPart ? [plain(words), ...steps] : steps;
     }
     const evidence = isQuotable(words) ? [inline] : [];
+    const followsLabel = inlines[0]?.kind === "strong" && inlines[0].text.trim() === before.trim();
     // Quotations in a row have one role.
     if (!role || evidence.length === 0 || /[^ ,;]/.test(before))
-      role = roleOf(words, before, inlines[at + 1]?.text ?? "");
+      role = followsLabel && !endsSentence(before) ? "aside" : roleOf(words, before, inlines[at + 1]?.text ?? "");
+    const isFound = evidence.length > 0 && isInPaper(inline.text);
+    const isHidden = isFound && role === "citation";
+    hasOwnStop = isHidden && endsSentence(before);
     before = "";
-    return role === "citation" ? evidence : [plain(role === "part" ? words : `(${words})`), ...evidence];
+    if (isHidden) return evidence;
+    const quoted = isFound ? `“${words}”` : words;
+    return [{ ...plain(role === "part" ? quoted : `(${quoted})`), ...(isFound && { isQuoted: true }) }, ...evidence];
   });
 }
 
@@ -77,9 +64,13 @@ export const isPaperQuotation = (text: string): boolean =>
   isQuotable(text) && !inventedSpeech.test(text) && /^(?![^:]{1,20}:)[\p{L}\p{N}…]/u.test(text);
 
 /** Words in quotation marks look like the paper's, so they lose their marks and are looked up too. */
-function withQuotationsAsEvidence(inlines: readonly Inline[]): readonly Inline[] {
-  const masked = inlines.map(({ kind, text }) =>
-    kind === "evidence" ? "" : kind === "code" || kind === "formula" ? text.replaceAll(/["“”'‘’]/g, " ") : text,
+function withQuotationsAsEvidence(inlines: readonly Piece[]): readonly Inline[] {
+  const masked = inlines.map(({ kind, text, isQuoted }) =>
+    kind === "evidence"
+      ? ""
+      : isQuoted || kind === "code" || kind === "formula"
+        ? text.replaceAll(/["“”'‘’]/g, " ")
+        : text,
   );
   const line = masked.join("");
   const spans = findQuotations(line).filter(
@@ -103,5 +94,11 @@ function withQuotationsAsEvidence(inlines: readonly Inline[]): readonly Inline[]
 }
 
 /** Beyond the paper, quotation marks enclose other people's words. */
-export const withQuotedWords = (inlines: readonly Inline[], isBeyond: boolean): readonly Inline[] =>
-  isBeyond ? withBracedWords(inlines) : withQuotationsAsEvidence(withBracedWords(inlines));
+export function withQuotedWords(
+  inlines: readonly Inline[],
+  isBeyond: boolean,
+  isInPaper: PaperTest,
+): readonly Inline[] {
+  const pieces = withBracedWords(inlines, isInPaper);
+  return isBeyond ? pieces : withQuotationsAsEvidence(pieces);
+}

@@ -3,7 +3,7 @@ import type { Token } from "markdown-it";
 import { addToGroup } from "#base/maps";
 import { lettersAndDigits } from "#base/text";
 import { literalCode } from "../model/inert-text";
-import { isPaperQuotation, withQuotedWords } from "./quoted-words";
+import { isPaperQuotation, type PaperTest, withQuotedWords } from "./quoted-words";
 import { formulaOf, type Inline, plain, readInlines, tidied, wordsOf } from "./reply-inlines";
 import { type Dialect, parseReply } from "./reply-parser";
 
@@ -42,11 +42,13 @@ type Content = Pick<ReplyBlock, "kind" | "inlines" | "rows">;
 interface Context {
   readonly dialect: Dialect;
   readonly isBeyond: boolean;
+  readonly isInPaper: PaperTest;
   readonly lines: readonly string[];
 }
 
-export function readBlocks(source: string, dialect: Dialect, isBeyond: boolean): readonly ReplyBlock[] {
-  const context = { dialect, isBeyond, lines: source.split("\n") };
+export function readBlocks(source: string, options: Omit<Context, "lines">): readonly ReplyBlock[] {
+  const { dialect, isBeyond } = options;
+  const context = { ...options, lines: source.split("\n") };
   const tokens = parseReply(source, dialect);
   const blocks: ReplyBlock[] = [];
   let items: readonly ListItem[] = [];
@@ -87,9 +89,13 @@ function verbatimOf({ type, info, content }: Token, dialect: Dialect): Content {
   return listingOf(/\S\s+\S/.test(info) ? `${info.trim()}\n${text}` : text);
 }
 
-function lineOf(tokens: readonly Token[], { dialect, isBeyond }: Context, isHeading = false): readonly Inline[] {
+function lineOf(
+  tokens: readonly Token[],
+  { dialect, isBeyond, isInPaper }: Context,
+  isHeading = false,
+): readonly Inline[] {
   const inlines = readInlines(tokens, dialect, isHeading);
-  return tidied(dialect === "model" ? withQuotedWords(inlines, isBeyond) : inlines);
+  return tidied(dialect === "model" ? withQuotedWords(inlines, isBeyond, isInPaper) : inlines);
 }
 
 /** Splits a paragraph at its line breaks, except for those that merely wrap a sentence or lie within emphasis. */

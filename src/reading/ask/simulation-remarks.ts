@@ -7,11 +7,11 @@ import { sliceOf } from "../markdown/spans";
 import { inertLine, inertStart, inertText, withoutMarks } from "../model/inert-text";
 import { locatePassage } from "../remarks/locate-remarks";
 import { labelled } from "./commentary-parts";
-import { blockMarkdown, headingAt, link } from "./commentary-reply";
+import { blockMarkdown, headingAt, link, plainWords, readOnPaper } from "./commentary-reply";
 import { findEvidence } from "./evidence";
 import { quotedParts } from "./find-quotation";
-import { readReply } from "./reply";
-import { wordsOf } from "./reply-inlines";
+import type { ReplyBlock } from "./reply-blocks";
+import type { Inline } from "./reply-inlines";
 import type { SimulatedBlocks, SimulationSubject } from "./simulation-draft";
 import { fieldIn } from "./simulation-reply";
 
@@ -45,18 +45,16 @@ const stepMarker = /^\s*\d+[.)] +/;
 
 const namesIn = (text: string): readonly string[] => text.match(/[\w-]+/g)?.filter((name) => name !== "none") ?? [];
 
-/** Returns a line without its Markdown and its evidence. */
-const plainWords = (line: string): string =>
-  readReply(line, true)
-    .blocks.map(({ inlines }) => wordsOf(inlines))
-    .join(" ");
-
 /** An exclamation mark before a link would make it an image. */
 const beforeLink = (text: string): string => inertText(text).replace(/!$/, "\\!");
 
+interface WrittenStep {
+  readonly markdown: string;
+  readonly moment: string | undefined;
+}
+
 /** Keeps only the first link to a moment, because that is the one which moves the picture. */
-function stepOf(line: string): { readonly markdown: string; readonly moment: string | undefined } {
-  const text = collapseWhitespace(line.replace(stepMarker, "").replaceAll(/ ?\{\{[^{}]*\}\}|[`*]/g, ""));
+function stepOf(text: string): WrittenStep {
   const [first, ...later] = readLinks(text).filter(({ href }) => /^step:[\w-]+$/.test(href));
   if (!first) return { markdown: inertLine(text), moment: undefined };
   const rest = later.reduce(
@@ -68,6 +66,18 @@ function stepOf(line: string): { readonly markdown: string; readonly moment: str
     markdown: inertStart(beforeLink(text.slice(0, first.from)) + phrase + inertText(rest)),
     moment: first.href.slice("step:".length),
   };
+}
+
+const evidenceIn = (blocks: readonly ReplyBlock[]): readonly Inline[] =>
+  blocks.flatMap(({ inlines }) => inlines).filter(({ kind }) => kind === "evidence");
+
+/** A step's words already link to the run, so the links to its evidence follow them. */
+function readStep(line: string, subject: SimulationSubject, near: number): WrittenStep {
+  const source = line.replace(stepMarker, "");
+  const { markdown, moment } = stepOf(plainWords(source, subject));
+  const inlines = evidenceIn(readOnPaper(source, subject).blocks);
+  const links = blockMarkdown({ kind: "paragraph", inlines, items: [], isBeyond: false }, subject, near);
+  return { markdown: `${markdown} ${links}`.trimEnd(), moment };
 }
 
 const ellipsis = /…|\. ?\. ?\./;
@@ -90,14 +100,13 @@ export function readSimulatedRemark(number: number, source: string, subject: Sim
   const { passages, labels, lab } = subject;
   // A step may have been wrapped.
   const [title = "", ...lines] = source.replaceAll(/\n {2,}(?![\d ])/g, " ").split("\n");
-  const steps = lines.filter((line) => stepMarker.test(line)).map(stepOf);
   const others = lines.filter((line) => !stepMarker.test(line));
   const field = (name: keyof typeof fieldNames): string => fieldIn(others, labelled(fieldNames[name])) ?? "";
   const anyField = labelled(Object.values(fieldNames).join("|"));
   // Whatever follows the steps is addressed to us.
   const stepsAt = lines.findIndex((line) => stepMarker.test(line));
   const prose = lines.slice(0, stepsAt < 0 ? undefined : stepsAt).filter((line) => !anyField.test(line));
-  const { blocks } = readReply(prose.join("\n"), true);
+  const { blocks } = readOnPaper(prose.join("\n"), subject);
 
   const passage = field("passage");
   const located = locatePassage(
@@ -107,6 +116,7 @@ export function readSimulatedRemark(number: number, source: string, subject: Sim
   const near = located?.span.start ?? 0;
   const page = located && labels.labelOf(passages.paper.characterAt(near)?.page ?? 1);
 
+  const steps = lines.filter((line) => stepMarker.test(line)).map((line) => readStep(line, subject, near));
   const [scenario] = namesIn(field("scenario"));
   const [rule] = namesIn(field("rule"));
   const moments = steps.flatMap(({ moment }) => moment ?? []);
@@ -118,14 +128,13 @@ export function readSimulatedRemark(number: number, source: string, subject: Sim
       ? "lab:none"
       : `lab:${lab}/${scenario}#${moments.at(-1)} "${options}"`;
   const outcomes = (["kept", "broken", "cause"] as const).map((name) =>
-    plainWords(field(name)).replaceAll(/ *\/ */g, "/"),
+    plainWords(field(name), subject).replaceAll(/ *\/ */g, "/"),
   );
   const switchTitle = inertLine(outcomes.join(" / ")).replaceAll('"', '\\"');
   const quotation = quotationOf(passage, rule && `rule:${lab}/${rule} "${switchTitle}"`);
 
-  const unfounded = blocks
-    .flatMap(({ inlines }) => inlines)
-    .filter(({ kind, text }) => kind === "evidence" && !findEvidence(text, passages, near))
+  const unfounded = evidenceIn(blocks)
+    .filter(({ text }) => !findEvidence(text, passages, near))
     .map(({ text }) => `The evidence “${text}” is not in the paper. Copy its words exactly, or drop the claim.`);
   const missing = [
     scenario === undefined && "It needs a line Scenario.",
@@ -142,7 +151,7 @@ export function readSimulatedRemark(number: number, source: string, subject: Sim
     departures: field("departures").match(/\d+/g)?.map(Number) ?? [],
     blocks: {
       cue: withoutMarks(
-        `> ${link(inertLine(ellipsise(plainWords(title.replace(/\*+\s*$/, "")), titleLengthMax)), run)}`,
+        `> ${link(inertLine(ellipsise(plainWords(title.replace(/\*+\s*$/, ""), subject), titleLengthMax)), run)}`,
       ),
       quotation: withoutMarks(`> ${quotation}${page !== undefined && /^\w+$/.test(page) ? ` (p. ${page})` : ""}`),
       paragraphs: blocks.map((block) => withoutMarks(blockMarkdown(block, subject, near))),

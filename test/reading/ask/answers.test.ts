@@ -32,13 +32,14 @@ const cite = (words: string) => {
   const found = findEvidence(words, passages, 0);
   return found && { page: String(found.page), words: found.words };
 };
+const read = (reply: string, isFinished = true): Reply => readReply(reply, isFinished, (words) => !!cite(words));
 const saved = (reply: string, body = "Why?"): string =>
-  withAnswer(body, { model: "Oracle", text: replyMarkdown(readReply(reply, true), cite) });
+  withAnswer(body, { model: "Oracle", text: replyMarkdown(read(reply), cite) });
 const reopened = (body: string): Reply => readSavedReply(turnsIn(body)[0].answer?.text ?? "");
 const wordsOf = ({ blocks }: Reply): string[] =>
   blocks.map(({ inlines }) => inlines.map(({ kind, text }) => (kind === "evidence" ? "" : text)).join(""));
 const linked = (reply: string): string[] =>
-  readReply(reply, true)
+  readReply(reply, true, () => true)
     .blocks.flatMap(({ inlines }) => claimsIn(inlines))
     .filter(({ evidence }) => evidence.length > 0)
     .map(({ inlines }) => inlines.map(({ text }) => text).join(""));
@@ -91,9 +92,9 @@ describe("evidence", () => {
     ["它很快。它很安全！租约很短{{租约很短，很安全}}。", ["租约很短"]],
     ["速いです。短いです。{{短いです、とても}}安全です。", ["短いです。"]],
     ["यह तेज़ है। यह छोटा है {{यह छोटा है}}।", ["यह छोटा है"]],
-    ["It is free {{a lease costs nothing}}.", ["It is free (a lease costs nothing)"]],
-    ["A majority survives whenever {{n > 2f}}, so it is safe.", ["A majority survives whenever (n > 2f)"]],
-    ["It is drawn from {{a range of values}}.", ["It is drawn from a range of values"]],
+    ["It is free {{a lease costs nothing}}.", ["It is free (“a lease costs nothing”)"]],
+    ["A majority survives whenever {{n > 2f}}, so it is safe.", ["A majority survives whenever (“n > 2f”)"]],
+    ["It is drawn from {{a range of values}}.", ["It is drawn from “a range of values”"]],
     ["It keeps leases, locks, and logs {{it keeps logs}}.", ["It keeps leases, locks, and logs"]],
     ["It waits. It says “a lease is short” there.", ["It says a lease is short"]],
     ["It waits. It says “a *lease* is `short`” there.", ["It says a lease is short"]],
@@ -101,6 +102,46 @@ describe("evidence", () => {
     ["It says:\n> A lease is always short", ["A lease is always short"]],
     ["It waits. It says 'a lease is short' there.", ["It says a lease is short"]],
   ])("covers only its own clause in: %s", (reply, clauses) => expect(linked(reply)).toEqual(clauses));
+
+  const votes = "{{it receives votes from a majority of the servers}}";
+
+  it.each([
+    [`Terms only grow. ⟦Nobody takes office without over half the ballots.⟧ ${votes}`],
+    [`Les mandats ne font que croître. ⟦Il faut plus de la moitié des voix pour diriger.⟧ ${votes}`],
+    [`⟦Il faut plus de la moitié des voix⟧ ${votes} et les mandats croissent.`],
+    ["⟦Без большинства голосов лидером не стать⟧ {{votes from a majority of the servers}}."],
+    ["任期只增不减。⟦必须得到过半数的选票⟧{{votes from a majority of the servers}}。"],
+    ["⟦None⟧ {{The protocol does not require any use of disk}}"],
+    ["⟦It needs only f acknowledgements⟧ {{The primary waits for f PREPAREOK messages from different backups}}."],
+    ["⟦It rejects an entry that it has never heard of⟧ {{If the follower does not find an entry in its log}}."],
+    ["⟦A write commits that the new one never hears of⟧ {{the old primary might commit an operation}}."],
+  ])("that the paper has is only a link from the marked claim in: %s", (marked) => {
+    const reply = marked.replaceAll(/[⟦⟧]/g, "");
+    expect(wordsOf(readReply(reply, true, () => true))).toEqual([reply.replace(/ ?\{\{.*\}\}/, "")]);
+    expect(linked(reply)).toEqual([/⟦(.*)⟧/.exec(marked)?.[1]]);
+  });
+
+  it.each([
+    ["It waits. {{A keeper does not lend the key twice}}. So it is safe.", "It waits. So it is safe."],
+    ["The rule is {{A keeper does not lend the key twice}}.", "The rule is “A keeper does not lend the key twice”."],
+    ["Each one {{waits for a randomized interval}}.", "Each one (“waits for a randomized interval”)."],
+    [
+      "Ein Nachbar wartet während einer {{randomized interval before it retries}}.",
+      "Ein Nachbar wartet während einer (“randomized interval before it retries”).",
+    ],
+    [
+      "A keeper lends once {{a keeper never lends, except on Sundays}}.",
+      "A keeper lends once (a keeper never lends, except on Sundays).",
+    ],
+    ["It was never heard of {{the key is lost at sea}}.", "It was never heard of (the key is lost at sea)."],
+  ])("is set apart if the sentence may need it, and is never dropped if the paper lacks it: %s", (reply, shown) => {
+    expect([read(reply), reopened(saved(reply))].flatMap(wordsOf)).toEqual([shown, shown]);
+  });
+
+  it("is shown if there is no paper to link to", () => {
+    const markdown = replyMarkdown(readReply("It is quick {{A renewal takes 1.6 ms}}.", true), undefined);
+    expect(markdown).toBe("It is quick (A renewal takes 1.6 ms).");
+  });
 });
 
 describe("a reply that is still arriving", () => {
@@ -108,10 +149,10 @@ describe("a reply that is still arriving", () => {
     "Not in the paper.\nA lease expires {{a lease that has run out}}.\n\nBeyond the paper: Chubby.\nPicture: none";
 
   it("never shows a quotation or a label, and never takes back a word", () => {
-    const whole = wordsOf(readReply(reply, true)).join("\n");
+    const whole = wordsOf(read(reply)).join("\n");
     expect(whole).toBe("A lease expires.\nChubby.");
     for (let length = 0; length <= reply.length; length++) {
-      const shown = wordsOf(readReply(reply.slice(0, length), false)).join("\n");
+      const shown = wordsOf(read(reply.slice(0, length), false)).join("\n");
       expect(whole.startsWith(shown), shown).toBe(true);
     }
   });
@@ -141,7 +182,7 @@ Picture: Figure-1`;
 >
 > **Not in the paper.**
 >
-> A *lease* takes \`1.6 ms\` (p. ${page}: “renewal takes 1.6 ms”), and is free (_not found in the paper_).
+> A *lease* takes \`1.6 ms\` (p. ${page}: “renewal takes 1.6 ms”), and is free (a lease is always free) (_not found in the paper_).
 >
 > 1. Ask.
 >
@@ -156,12 +197,12 @@ Picture: Figure-1`;
 
   it("reopens as it was shown", () => {
     expect(reopened(saved(reply))).toEqual(
-      JSON.parse(JSON.stringify(readReply(reply, true)).replace("a lease is always free", "")),
+      JSON.parse(JSON.stringify(read(reply)).replace('"a lease is always free"', '""')),
     );
   });
 
   it("keeps its evidence on a page that a journal numbers “8:12”", () => {
-    const answer = readReply("It is quick {{renewal takes 1.6 ms}}.", true);
+    const answer = read("It is quick {{renewal takes 1.6 ms}}.");
     expect(readSavedReply(replyMarkdown(answer, (words) => ({ page: "8:12", words })))).toEqual(answer);
   });
 
@@ -244,7 +285,7 @@ Picture: Figure-1`;
       ]);
       expect(body + html).not.toMatch(/\p{Cf}|<code>\$?=/u);
       // A saved formula may gain spaces.
-      const [after, before] = [reopened(body), readReply(text, true)].map((each) =>
+      const [after, before] = [reopened(body), read(text)].map((each) =>
         wordsOf(each).map((line) => line.replaceAll(" ", "")),
       );
       expect(after).toEqual(before);

@@ -126,6 +126,17 @@ describe("a sound draft", () => {
     expect(remarks[0]?.markdown).toContain("**Differs from the paper:** no heartbeats are sent");
   });
 
+  it("links the evidence in a step, and keeps the braced words that the step needs", () => {
+    const reply = edited(
+      tandemReply,
+      ["and acknowledges it.", "and acknowledges it {{the backup has acknowledged the copy}}."],
+      ["(step:told).", "(step:told), with {{a short receipt}}."],
+    );
+    const { steps = "" } = simulationOf(converse(reply, soundReview)).remarks[0]?.blocks ?? {};
+    expect(steps).toContain('acknowledges it. [](evidence:1 "the backup has acknowledged the copy")\n');
+    expect(steps).toContain("with a short receipt.");
+  });
+
   it("keeps a model's links, pictures and private marks inert", () => {
     const hostile = `![x](https://a.example/x.png) [y](command:z) <img src=x> #private "q" %%`;
     const reply = edited(

@@ -9,7 +9,7 @@ export const moreAnswers: Readonly<Record<string, string>> = {
   "a quotation that completes a Chinese sentence": "日志被分成{{segments of 64 megabytes}}，所以恢复很快。",
   "a list of quotations":
     "Two limits apply: {{A lease lasts twelve seconds}}, {{An entry is at most 64 KB}}. Both are fixed.",
-  "a quotation as a sentence": "Nobody waits for long. {{A lease lasts twelve seconds}} Then Bob takes over.",
+  "a quotation after a full stop": "Nobody waits for long. ⟦{{A lease lasts twelve seconds}}⟧ Then Bob takes over.",
   "a quotation after a bold label":
     "- **Size** {{An entry is at most 64 KB}}\n- **Time** {{A lease lasts twelve seconds}}",
   "a verdict with an emoji":

@@ -34,7 +34,8 @@ beforeAll(async () => void (passages = new PassageFinder(await textOf(ferryPdf()
 const labels = { labelOf: String };
 const context = { groups: [], registry: knownLabs, home: () => undefined, noteId: "n-1" };
 const find = (words: string) => findEvidence(words, passages, 0);
-const replyTo = (name: string): Reply => readReply(answers[name]!.replaceAll(/[⟦⟧]/g, ""), true);
+const replyTo = (name: string): Reply =>
+  readReply(answers[name]!.replaceAll(/[⟦⟧]/g, ""), true, (words) => find(words) !== undefined);
 const menu = [
   { kind: "rule", id: "rule-paxos-B3", description: "", rule: { lab: "paxos", id: "B3", statement: "" } },
 ] as const;

@@ -94,7 +94,8 @@ export function AnswerView(props: Props): JSX.Element {
       ? isAsked && phase.kind === "preparing" && progress.order !== undefined
       : isOrder(replySource(written, false));
   const saved = useMemo(() => answer && readSavedReply(answer.text), [answer?.text]);
-  const reply = isDirecting ? undefined : written === undefined ? saved : readReply(written, false);
+  const isInPaper = (words: string): boolean => paper?.source?.find(words) !== undefined;
+  const reply = isDirecting ? undefined : written === undefined ? saved : readReply(written, false, isInPaper);
   const model = writing?.model ?? (answer && literalText(answer.model));
   const basis = writing ? writing.exchange.request.scope : answer?.basis && literalText(answer.basis);
 

@@ -25,6 +25,8 @@ export const boundaryFiles: readonly string[] = [
   "reading/notes/paper-details.ts",
   "reading/papers/identity/resolve-paper.ts",
   "reading/papers/quotations/follow-passage.ts",
+  "reading/remarks/parse-remarks.ts",
+  "reading/remarks/shared-remarks.ts",
   "reading/session/parse-plan.ts",
   "reading/session/parse-session.ts",
   "programs/site/pages/session-data.ts",

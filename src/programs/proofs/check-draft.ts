@@ -5,6 +5,7 @@ import { uniqueBy } from "#base/maps";
 import { traceHash } from "#simulator/kernel/recording";
 import { describeError, isSourceError } from "#simulator/lab-kit/source-error";
 import type { UserLab } from "#simulator/lab-kit/user-lab";
+import { contradictionOf } from "#reading/model/departures";
 import {
   type DraftedLabProgress,
   type DraftedLabReport,
@@ -15,6 +16,7 @@ import type { Scene } from "#reading/model/scene";
 import { checkRuns } from "./draft-runs";
 import { checkScene, missingSwitches } from "./draft-scenes";
 import { searchDraft } from "./draft-search";
+import { rulesHiddenByOrder, searchVariations } from "./draft-variations";
 import { playScenario } from "./played-draft";
 
 const failure = (thrown: unknown): DraftedLabReport =>
@@ -47,7 +49,7 @@ const scenarioHashes = (lab: UserLab): string =>
 
 function* checkLoaded(lab: UserLab, scenes: readonly Scene[]): Generator<DraftedLabProgress, DraftedLabReport, void> {
   const runsAtFirst = scenarioHashes(lab);
-  const { findings: searched, counterexamples, ...facts } = yield* searchDraft(lab);
+  const { findings: searched, counterexamples, isSafe, ...facts } = yield* searchDraft(lab);
   const inRuns = yield* checkRuns(lab, counterexamples, searched.length === 0);
   const findings = [...searched, ...missingSwitches(lab, scenes), ...inRuns];
   const hadThrown = lab.thrown() !== undefined;
@@ -64,8 +66,18 @@ function* checkLoaded(lab: UserLab, scenes: readonly Scene[]): Generator<Drafted
     findings.push({ message: "The simulation behaves differently each time. Keep no variable outside the nodes." });
   const warning = lab.warning();
   if (warning !== undefined) findings.push({ message: warning, isCosmetic: true });
+  // These searches come last, because the code may throw in them, and only its first exception is recorded.
+  const variations = findings.every(({ isCosmetic }) => isCosmetic) ? yield* searchVariations(lab) : [];
+  const advice = isSafe ? yield* rulesHiddenByOrder(lab, counterexamples) : [];
+  const { title, simplifications } = lab;
+  const contradictions = simplifications.flatMap((text, at) => {
+    const found = contradictionOf(text, variations);
+    return found === undefined ? [] : `Simplification ${at + 1} is wrong about safety. ${found}`;
+  });
+  // They go first, because a model is sent only the first few.
+  findings.unshift(...[...contradictions, ...advice].map((message) => ({ message, isCosmetic: true }) as const));
   return {
     findings: uniqueBy(findings, ({ message, scene, isCosmetic }) => (isCosmetic ? message : `${scene} ${message}`)),
-    facts: { ...facts, title: lab.title, summary: lab.summary, simplifications: lab.simplifications, scenes: narrated },
+    facts: { ...facts, title, simplifications, variations, scenes: narrated },
   };
 }

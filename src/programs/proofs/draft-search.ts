@@ -17,37 +17,40 @@ import {
   searchSafety,
   withoutProperties,
 } from "#simulator/lab-kit/checks/ablation";
-import { faultNouns, safetyScope } from "#simulator/lab-kit/checks/search-scope";
+import { safetyScope, type ScopeSection, scopeSections } from "#simulator/lab-kit/checks/search-scope";
 import type { Lab, ProtocolRule } from "#simulator/lab-kit/lab";
 import { noErrorsPropertyId } from "#simulator/lab-kit/user-lab";
-import type {
-  CheckedRule,
-  DraftedLabFacts,
-  DraftedLabFinding,
-  DraftedLabProgress,
+import {
+  type CheckedRule,
+  type DraftedLabFacts,
+  type DraftedLabFinding,
+  type DraftedLabProgress,
+  draftStatesMax,
 } from "#reading/model/drafted-lab-report";
 import { type PlayedRun, playScenario, tell, tellInLine } from "./played-draft";
 import { metered, OutOfWork } from "./metered-lab";
 
 /** A search within these limits takes well under a minute in the sandbox. Most drafts need a tenth of each. */
-const bounds: SearchBounds = { statesMax: 3_000_000, bytesMax: 2 ** 28 };
+const bounds: SearchBounds = { statesMax: draftStatesMax, bytesMax: 2 ** 28 };
 const callsMax = 12_000;
 
 type Invariant = NetworkProperty<unknown, unknown>;
 
-interface Searched extends Pick<DraftedLabFacts, "promise" | "states" | "faults" | "rules"> {
+interface Searched extends Pick<DraftedLabFacts, "promise" | "states" | "injected" | "assumed" | "rules"> {
+  /** Whether every invariant holds with every rule on. */
+  readonly isSafe: boolean;
   readonly findings: readonly DraftedLabFinding[];
   readonly counterexamples: readonly PlayedRun[];
 }
 
-const tooLarge = `The search is too large to finish, so nothing is proved. Allow each request only once, bound every counter and retry, record fewer operations, use fewer nodes or faults, and try channels: "fifo".`;
+const tooLarge = `The search is too large to finish, so nothing is proved. Allow each request only once, bound every counter and retry, record fewer operations, and use fewer nodes or faults. Order the channels only if the paper does, or as a last resort.`;
 const unfinished = `The search did not finish, so nothing is proved. Give each invariant and goal a plain id.`;
 
 /**
  * Searches until `until` is decided, and returns undefined if that is too much work. A goal would be evaluated in
  * nearly every state, so it is left out unless it is the one that is wanted.
  */
-function* search(
+export function* search(
   lab: Lab,
   setup: RunSetup,
   stage: DraftedLabProgress["stage"],
@@ -88,12 +91,16 @@ function* unreachedGoals(
   return problems;
 }
 
+/** Returns the first invariant, which is the paper's promise to its clients. */
+export const promiseOf = (lab: Lab): Invariant | undefined =>
+  lab.build(modelCheckingSetup(lab)).properties.find(({ id, kind }) => kind === "always" && id !== noErrorsPropertyId);
+
 export function* searchDraft(lab: Lab): Generator<DraftedLabProgress, Searched, void> {
   const smallest = modelCheckingSetup(lab);
   const { properties } = lab.build(smallest);
-  const promise = properties.find(({ id, kind }) => kind === "always" && id !== noErrorsPropertyId);
+  const promise = promiseOf(lab);
   const problems = [...formProblems(lab, promise, properties)];
-  const faults = new Set<string>();
+  const sections: ScopeSection[] = [];
   let states = 0;
   let isSafe = true;
   // A rule's failure proves nothing in a configuration that fails anyway.
@@ -110,7 +117,7 @@ export function* searchDraft(lab: Lab): Generator<DraftedLabProgress, Searched, 
     } else {
       const scope = safetyScope(lab, setup, result);
       states += result.states;
-      for (const [id, budget] of Object.entries(scope.faults ?? {})) if (budget > 0) faults.add(id);
+      sections.push(...scopeSections(lab, scope, "titles"));
       problems.push(...scope.warnings);
       if (!result.complete) problems.push(unfinished);
       const model = lab.build(setup);
@@ -135,12 +142,17 @@ export function* searchDraft(lab: Lab): Generator<DraftedLabProgress, Searched, 
     else if (failure) counterexamples.push(failure);
     rules.push({ id, title, mark, isAdded, counterexample: typeof failure === "object" ? tell(failure) : [] });
   }
+  const itemsOf = (wanted: string): readonly string[] => [
+    ...new Set(sections.flatMap(([label, items]) => (label === wanted ? items : []))),
+  ];
   return {
+    isSafe,
     findings: problems.map((message) => ({ message })),
     counterexamples,
     promise: promise?.title ?? "",
     states,
-    faults: faultNouns([...faults]),
+    injected: itemsOf("Injected"),
+    assumed: itemsOf("Assumed"),
     rules,
   };
 }

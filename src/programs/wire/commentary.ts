@@ -39,9 +39,7 @@ export const commentaryContract = {
     params: z.extend(readingSchema, {
       code: z.string().check(z.maxLength(200_000)),
       about: markdown,
-      remarks: z.readonly(
-        z.array(z.object({ heading: z.string(), markdown, follows: z.optional(z.string()), joins: z.boolean() })),
-      ),
+      remarks: z.readonly(z.array(z.object({ heading: z.string(), markdown, follows: z.optional(z.string()) }))),
     }),
     result: z.object({ lab: z.string() }),
   },

@@ -1,5 +1,6 @@
 // What a model is asked to simulate, and what comes of it.
 import type { TextSpan } from "../anchors/searchable-text";
+import type { departureLabels } from "../model/departures";
 import type { DraftedLabFacts } from "../model/drafted-lab-report";
 import type { WrittenRemark } from "../remarks/remark";
 import type { CommentarySetting } from "./commentary-reply";
@@ -18,10 +19,9 @@ export interface SimulationSubject extends CommentarySetting {
 
 /** A way in which a simulation is not the paper's protocol. */
 export interface Departure {
-  readonly kind: "left out" | "silent" | "differs";
-  /** In plain text, with its label and its sentence on safety. */
+  readonly kind: keyof typeof departureLabels;
+  /** In plain text, with its label, the checker's verdict if it has one, and the model's opinion. */
   readonly text: string;
-  readonly affectsSafety: boolean;
 }
 
 /** The blocks of a remark, as Markdown in which the model's words are inert. */
@@ -63,8 +63,6 @@ export interface DraftedSimulation {
   /** The text of its `*.lab.ts`. */
   readonly source: string;
   readonly title: string;
-  /** Introduces the people in its picture. May be empty. */
-  readonly summary: string;
   /** What it covers, as a short noun phrase: "one write and two reads on a chain of three nodes". */
   readonly scope: string;
   /** What it leaves out, as a short list: "crashes and membership changes". */
@@ -72,7 +70,7 @@ export interface DraftedSimulation {
   readonly departures: readonly Departure[];
   /** In the paper's order. */
   readonly remarks: readonly SimulatedRemark[];
-  readonly checked: Pick<DraftedLabFacts, "promise" | "states" | "faults" | "rules">;
+  readonly checked: Pick<DraftedLabFacts, "promise" | "states" | "injected" | "assumed" | "variations" | "rules">;
   readonly questions: readonly OpenQuestion[];
 }
 

@@ -56,12 +56,13 @@ const definition = `export default protocol<Tandem>({
   summary: "Ann and Bob both want the last seat, while the backup takes over from a primary that has crashed or is slow.",
   paper: "“Tandem: Selling Each Seat Once”",
   simplifications: [
-    "Left out: clients' retries, so a client whose server crashes keeps waiting. Safety does not depend on it.",
-    "Differs from the paper: no heartbeats are sent, and the backup may time out at any moment. Safety does not depend on it.",
-    "The paper is silent: a primary that steps down tells its waiting client that the booking failed. Safety does not depend on it.",
+    "Left out: clients' retries, so a client whose server crashes keeps waiting. It affects only speed or progress.",
+    "Differs from the paper: no heartbeats are sent, and the backup may time out at any moment. It affects only speed or progress.",
+    "The paper is silent: a primary that steps down tells its waiting client that the booking failed. It affects only speed or progress.",
+    "Left out: the servers' disks. A server that restarts still knows whom it has sold the seat to. Safety depends on it (amnesia).",
   ],
   nodes: ["Ann", "Bob", "S1", "S2"],
-  channels: "connections",
+  channels: "any",
   faults: { crashes: 1 },
   smallest: { crashes: 1 },
   crashable: ["S1"],
@@ -201,6 +202,7 @@ const definition = `export default protocol<Tandem>({
       title: "The primary crashes in mid-sale",
       watch: "Ann's sale is lost, but nobody had confirmed it.",
       script: [...books("Ann", "S1"), cue.crash("S1"), ...failover],
+      steps: 8,
       moments: {
         recorded: { title: "Only S1 has the sale", when: receives("Book", "S1") },
         crashed: { title: "S1 crashes", when: (step) => step.kind === "crash" },
@@ -248,10 +250,10 @@ Rule: waitForBackup
 With it: Only Bob is sold the seat
 Without it: Ann and Bob are both sold the seat
 Cause: S1 confirmed Ann's sale, and crashed before S2 had a copy.
-Departures: 1
+Departures: 1, 4
 Because a crash can destroy a sale that only the primary knows about. Losing it is harmless as long as the buyer has been promised nothing, so the promise waits until the sale would survive a failover.
 1. S1 [records Ann's sale](step:recorded), but does not confirm it yet.
-2. S1 [crashes](step:crashed), and its copy never arrives.
+2. S1 [crashes](step:crashed), before its copy has arrived.
 3. S2 [takes over](step:promoted), and sees a free seat.
 4. [Bob gets it](step:resold). Ann was never told that it was hers.
 

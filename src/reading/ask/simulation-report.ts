@@ -1,5 +1,7 @@
 // Tells the reader what was checked of a drafted simulation, and what was not.
-import { formatCount, joinList, upperFirst, withFullStop } from "#base/text";
+import { formatCount, upperFirst, withFullStop } from "#base/text";
+import { conditionsOf, verdictClauses } from "../model/departures";
+import type { VariedSearch } from "../model/drafted-lab-report";
 import { inertLine } from "../model/inert-text";
 import type { DraftedSimulation, OpenQuestion } from "./simulation-draft";
 
@@ -15,13 +17,32 @@ export interface Arrival {
 
 const withoutFullStop = (text: string): string => text.replace(/\.$/, "");
 
-function checkedText({ scope, checked: { promise, states, faults, rules } }: DraftedSimulation): string {
+function checkedText({ scope, checked: { promise, states, rules } }: DraftedSimulation): string {
   const searched = `${formatCount(states, "state")} of ${withoutFullStop(scope)}`;
-  // The scope may name a fault that the code itself plays, such as a lying server.
-  const injected = faults.length > 0 ? joinList(faults) : "no crashes or network faults";
   const needed =
     rules.length === 1 ? "the one rule" : `${rules.length === 2 ? "either" : "any one"} of the ${rules.length} rules`;
-  return `“${withoutFullStop(promise)}” holds in all ${searched}. The checker injected ${injected}. The property fails without ${needed}.`;
+  return `“${withoutFullStop(promise)}” holds in all ${searched}, and fails without ${needed}.`;
+}
+
+function variedText(searches: readonly VariedSearch[]): string {
+  const undecided = conditionsOf(searches, "undecided");
+  return [
+    ...verdictClauses(searches).map((clause, at) => `${at === 0 ? "the property" : "It"} ${clause}.`),
+    ...(undecided === "" ? [] : [`The checker could not decide whether it holds if ${undecided}.`]),
+  ].join(" ");
+}
+
+function factsOf(simulation: DraftedSimulation): Arrival["facts"] {
+  const { omissions, checked } = simulation;
+  const facts = [
+    ["Checked", checkedText(simulation)],
+    ["Injected", checked.injected.map(withFullStop).join(" Also ")],
+    ["Assumed", checked.assumed.join(" ")],
+    ["With other faults", variedText(checked.variations)],
+    ["Not simulated", omissions && withFullStop(omissions)],
+    ["Not checked", "that it is the paper’s protocol. Only a language model has compared the two."],
+  ] as const;
+  return facts.filter(([, text]) => text !== "");
 }
 
 export const arrivalOf = (simulation: DraftedSimulation): Arrival => ({
@@ -30,11 +51,7 @@ export const arrivalOf = (simulation: DraftedSimulation): Arrival => ({
     0,
     simulation.remarks.findIndex(({ number }) => number === 1),
   ),
-  facts: [
-    ["Checked", checkedText(simulation)],
-    ...(simulation.omissions ? [["Not simulated", withFullStop(simulation.omissions)] as const] : []),
-    ["Not checked", "that it is the paper’s protocol. Only a language model has compared the two."],
-  ],
+  facts: factsOf(simulation),
   questions: simulation.questions.map(({ rule, question }) => ({ rule, question })),
 });
 
@@ -43,7 +60,7 @@ export function reportMarkdown(simulation: DraftedSimulation, model: string): st
   const { scope, departures, questions } = simulation;
   return [
     inertLine(`Checked for ${withoutFullStop(scope)}, but not proved to match the paper.`),
-    ...arrivalOf(simulation).facts.map(([label, text]) => `**${label}:** ${inertLine(text)}`),
+    ...factsOf(simulation).map(([label, text]) => `**${label}:** ${inertLine(text)}`),
     ...departures.map(({ text }) => inertLine(text).replace(/^[\w ]+:/, "**$&**")),
     ...questions.map(({ question }) => `**An open question:** ${inertLine(question)}`),
     inertLine(`${upperFirst(model)} wrote the simulation.`),

@@ -1,8 +1,8 @@
 // The requests for a paper's simulation: to write it, to repair it, and to compare it with the paper. They are built
 // from the paper and the model's own draft alone.
-import { ellipsise } from "#base/text";
+import { ellipsise, formatCount } from "#base/text";
 import { markedWords } from "../guide-check/draft-sources";
-import type { DraftedLabFacts, ShownFrame } from "../model/drafted-lab-report";
+import { type DraftedLabFacts, draftStatesMax, type ShownFrame } from "../model/drafted-lab-report";
 import { lengthOf, type Stretch, stretchesOf, textOf } from "./paper-parts";
 import { evidenceRules, fitting, tagged, untranslatedRule, voice } from "./request";
 import type { SimulationSubject } from "./simulation-draft";
@@ -29,9 +29,9 @@ const simulationRules = `The simulation, in at most about 300 lines:
 - Handlers decide everything. No outcome is scripted, and nothing but a handler tests a rule.
 - Give it two to four rules that the paper states in so many words. With a rule off, the code must do what the paper would describe if those words were crossed out, and nothing worse. Put inPaper on the sentence that prescribes the rule, never on an example, a figure's caption or a signpost. If no sentence does, prefer another rule, or else omit inPaper.
 - The first invariant is the paper's promise to its clients, judged from their operations alone. It holds in every state with all rules on, and fails with any one off. Every rule protects it. Add a reachable goal that shows the story ending well.
-- The whole search must stay under 200,000 states, so allow each request only once, three or four in all, and at most one fault. Bound every counter and retry, send no heartbeats, and clear whatever a node no longer needs.
+- The whole search must stay under ${formatCount(draftStatesMax, "state")}, and your nodes must have few distinct states of their own, so allow each request only once, three or four in all, and at most one fault. Bound every counter and retry, send no heartbeats, and clear whatever a node no longer needs.
 - Allow only faults after which your code does what the paper says. The reader can inject exactly those.
-- List every departure from the paper in simplifications. Start each with "Left out:", "The paper is silent:" or "Differs from the paper:", and end it with "Safety depends on it." or "Safety does not depend on it." It does if the invariant could fail without your choice, or if the paper needs the omitted part to keep its promise in this story. An assumption that does the job of one of the paper's steps, such as FIFO channels in place of an acknowledgement, differs from the paper. Call the paper silent only on what none of its sections states. Each is one or two plain sentences that a reader can follow without the code.
+- List every departure from the paper in simplifications. Start each with "Left out:", "The paper is silent:" or "Differs from the paper:", and end it with one of three sentences: "Safety depends on it." if the invariant could fail without your choice; "Only the real protocol needs it." if it keeps the paper's system correct in runs that your story lacks; or "It affects only speed or progress." The checker tests your opinion by searching again with reordering, duplicates, loss, crashes of any server and amnesia. If a departure rules one of those out, name it, as in "Safety depends on it (amnesia)." An assumption that does the job of one of the paper's steps, such as FIFO channels in place of an acknowledgement, differs from the paper. Call the paper silent only on what none of its sections states. Each is one or two plain sentences that a reader can follow without the code.
 - Write two to four scenarios, with a script and moments. The first is the normal case, and one tells the story. Leave nobody idle who is drawn, if you can help it.
 - The picture is about 500 by 400 pixels, so use two rows, at most two phones and at most three cells in a node. Draw the state that the paper's idea is about, such as the order of a log, and not just its effects. Draw every value that a remark mentions, in labels of at most 12 characters that a stranger can read without a legend: "3 of 5 acks" rather than "3 stored". Count from 1, and avoid values that look like times or like errors.`;
 
@@ -157,7 +157,7 @@ export function repairRequest(
 const reviewOpening = `Another model wrote the simulation and the remarks below from this paper, for an engineer who will read them beside it. A checker has confirmed that the simulation is safe with every rule on and fails with any one off, but not that it is the paper's protocol. Drafts like this one have been safe only because they had silently changed the paper's order of steps. ${voice} ${material}`;
 
 const reviewRules = `First write down the paper's steps for this mechanism, in its order, and find each one in the handlers. Then report only what would teach a reader something false about the paper, or make them doubt what is true:
-1. A step that happens in another order than in the paper, two steps merged into one, or a check, a wait or a piece of knowledge that the paper's nodes lack, unless simplifications admits it and is right about whether safety depends on it. Restore the paper's order where you can. ${ownOrder}
+1. A step that happens in another order than in the paper, two steps merged into one, or a check, a wait or a piece of knowledge that the paper's nodes lack, unless simplifications admits it and is right about whether safety depends on it. Where the searches listed under runs contradict a simplification, they are right. Restore the paper's order where you can. ${ownOrder}
 2. A rule whose struck words are not where the paper prescribes it, or whose code, when it is off, is not what the paper would describe without those words. An invariant that is not the paper's promise, or an answer to a client that is wrong only because the code says so.
 3. A sentence of a remark, a switch, the scope, the narration or a label that contradicts the paper or its run, presents a choice of the simulation's as the paper's, or would be misread. Evidence in double braces that does not state the clause before it. A remark that omits a departure on which it rests from its line Departures, which counts the simplifications from 1.
 4. A picture that does not bear out its caption. Most readers see only the pictures listed under runs, so read each as a stranger would. If a Cause tells of a state that has since been overwritten, keep the evidence in the picture (what a node saw, or the order in which it acted), or reword it to start from what is still shown. Also a picture that omits the state that the paper's idea is about, a remark without a rule that ends with somebody waiting, and people whom a remark's paragraph does not introduce.
@@ -177,7 +177,7 @@ function frameText(name: string, frame: ShownFrame | undefined): string {
 
 /** `numbers` has the number of each scene's remark. */
 function runsText(facts: DraftedLabFacts, numbers: readonly number[], { passages }: SimulationSubject): string {
-  const { rules, scenes, states } = facts;
+  const { rules, scenes, states, variations } = facts;
   const ofRules = rules.map((rule) => {
     const struck = markedWords(rule, passages);
     return `The rule ${rule.id} strikes: ${struck || "nothing"}\nThe shortest failure without it:\n${numbered(rule.counterexample)}`;
@@ -188,7 +188,10 @@ function runsText(facts: DraftedLabFacts, numbers: readonly number[], { passages
       (off) => `The same without ${off.rule}:\n${numbered(off.steps)}${frameText("Its last picture", off.frame)}`,
     ),
   ]);
-  return [`The search visited ${states} states.`, ...ofRules, ...ofRemarks].join("\n\n");
+  const ofVariations = variations.map(({ condition, verdict, counterexample }) =>
+    `With every rule on, if ${condition}, the invariant ${verdict === "undecided" ? "was not decided" : verdict}.\n${numbered(counterexample)}`.trim(),
+  );
+  return [`The search visited ${states} states.`, ...ofVariations, ...ofRules, ...ofRemarks].join("\n\n");
 }
 
 export interface ReviewedDraft {

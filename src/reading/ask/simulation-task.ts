@@ -1,14 +1,11 @@
 // The task of simulating a paper that has a commentary. It takes the recipe's steps one request at a time, and saves
 // nothing until a draft has passed its checks, so no failure on the way can touch the commentary.
 import { upperFirst, withFullStop } from "#base/text";
-import { inertLine } from "../model/inert-text";
 import type { PlacedRun, SimulationAddition } from "../remarks/commentary-simulation";
-import { takesRun } from "../remarks/joined-remarks";
 import type { LocatedRemark } from "../remarks/locate-remarks";
 import { retryable } from "./failures";
 import type { DraftedSimulation, SimulationOutcome } from "./simulation-draft";
 import type { Drafting, DraftingStep } from "./simulation-recipe";
-import { remarkMarkdown } from "./simulation-remarks";
 import { type Arrival, arrivalOf, reportMarkdown } from "./simulation-report";
 import type { Exchange, Limits, Prepared } from "./task";
 
@@ -49,26 +46,13 @@ const chatHeadings: Readonly<Record<Request["stage"], string>> = {
   review: "The draft passed. Now ask a new chat to compare it with the paper",
 };
 
-/**
- * Gives each run to the remark whose passage it overlaps most. A remark takes one run, and the others stand alone. A
- * remark's answer knows nothing of the run, so one that joins it names its protocol and introduces its people.
- */
-function placeRuns(
-  { remarks: runs, title, summary }: DraftedSimulation,
-  remarks: readonly LocatedRemark[],
-): readonly PlacedRun[] {
-  const free = new Set(remarks.filter(({ remark }) => takesRun(remark)));
-  const story = summary === "" ? [] : [`**${inertLine(title)}:** ${inertLine(summary)}`];
-  return runs.map(({ heading, markdown, blocks, span }) => {
-    const overlap = ({ span: { start, end } }: LocatedRemark): number =>
-      Math.min(end, span.end) - Math.max(start, span.start);
-    const [own] = [...free].filter((each) => overlap(each) > 0).toSorted((one, other) => overlap(other) - overlap(one));
-    if (own) free.delete(own);
-    const previous = own ?? remarks.findLast((each) => each.span.start <= span.start);
-    const text = own ? remarkMarkdown({ ...blocks, caveats: [...story, ...blocks.caveats] }) : markdown;
-    return { heading, markdown: text, follows: previous?.remark.id, joins: own !== undefined };
-  });
-}
+/** Each run is a remark of its own, even if its passage has one, whose title may say something else. */
+const placeRuns = ({ remarks: runs }: DraftedSimulation, remarks: readonly LocatedRemark[]): readonly PlacedRun[] =>
+  runs.map(({ heading, markdown, span }) => ({
+    heading,
+    markdown,
+    follows: remarks.findLast((each) => each.span.start <= span.start)?.remark.id,
+  }));
 
 function concluded(outcome: SimulationOutcome, { remarks, isPassage }: Paper, model: string): Next {
   switch (outcome.kind) {

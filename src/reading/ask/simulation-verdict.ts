@@ -3,12 +3,14 @@ import { collapseWhitespace, ellipsise, formatCount, lettersAndDigits } from "#b
 import { draftSourceFindings } from "../guide-check/draft-sources";
 import { anchorProblems } from "../guide-check/remark-anchors";
 import { SourcePaper } from "../guide-check/source-paper";
+import { departureLabels, isMinorDeparture, judgedDeparture, opinionIn } from "../model/departures";
 import type {
   CheckedRule,
   DraftedLabFacts,
   DraftedLabFinding,
   DraftedLabJob,
   DraftedLabReport,
+  VariedSearch,
 } from "../model/drafted-lab-report";
 import { inertLine, withoutInvisibles } from "../model/inert-text";
 import type { LabRegistry, Reading } from "../model/session";
@@ -30,7 +32,6 @@ export interface Verdict {
 }
 
 const fieldLengthMax = 160;
-const summaryLengthMax = 240;
 const departureLengthMax = 500;
 const findingLengthMax = 4000;
 /** More would bury the first, from which the others often follow. */
@@ -41,23 +42,12 @@ const remarksMin = 2;
 export const plainLine = (text: string, lengthMax: number): string =>
   ellipsise(collapseWhitespace(withoutInvisibles(text)), lengthMax);
 
-const departureLabels = {
-  "left out": "Left out:",
-  silent: "The paper is silent:",
-  differs: "Differs from the paper:",
-} as const;
-
-/** Returns undefined if the simplification lacks its label, or says nothing about safety. */
-function departureOf(simplification: string): Departure | undefined {
-  const text = collapseWhitespace(simplification);
+/** Returns undefined if the simplification lacks its label, or gives no opinion on safety. */
+function departureOf(simplification: string, searches: readonly VariedSearch[]): Departure | undefined {
+  const text = collapseWhitespace(withoutInvisibles(simplification));
   const kind = (["left out", "silent", "differs"] as const).find((each) => text.startsWith(departureLabels[each]));
-  const claims = text.match(/safety (?:\w+ )?(?:depends|does not depend|doesn['’]t depend)/gi);
-  if (!kind || !claims || text.length > departureLengthMax) return undefined;
-  return {
-    kind,
-    text: plainLine(text, departureLengthMax),
-    affectsSafety: claims.some((claim) => /depends$/i.test(claim)),
-  };
+  if (!kind || !opinionIn(text) || text.length > departureLengthMax) return undefined;
+  return { kind, text: judgedDeparture(text, searches) };
 }
 
 const caveatOf = ({ kind, text }: Departure): string =>
@@ -135,7 +125,7 @@ function formFindings(
   // The switches in the PDF come from the literals in the definition, without running it.
   const literals = lettersAndDigits(source.slice(source.indexOf("export default")));
   const isComputed = rules.some(({ mark }) => mark && !literals.includes(lettersAndDigits(`phrase: ${mark.phrase}`)));
-  const unlabelled = simplifications.flatMap((each, at) => (departureOf(each) ? [] : at + 1));
+  const unlabelled = simplifications.flatMap((each, at) => (departureOf(each, []) ? [] : at + 1));
   return [
     count < remarksMin && `The draft has ${formatCount(count, "remark")}. Write three to five.`,
     (scope === "" || omissions === "") && "The lines Scope and Omissions are both needed.",
@@ -143,7 +133,7 @@ function formFindings(
     isComputed && "Write “rules”, with each “inPaper”, as literals inside protocol({ … }).",
     ...unlabelled.map(
       (position) =>
-        `Simplification ${position} must start with one of the three labels, say whether safety depends on it, and have at most ${departureLengthMax} characters.`,
+        `Simplification ${position} must start with one of the three labels, end with one of the three sentences on safety, and have at most ${departureLengthMax} characters.`,
     ),
     ...rules.map(
       ({ id, isAdded, mark }) =>
@@ -158,18 +148,17 @@ function formFindings(
 const phraseOf = (field: string): string => plainLine(field.replaceAll(/[`*]|\.$/g, ""), fieldLengthMax);
 
 function finished(parts: DraftedParts, remarks: readonly DraftedRemark[], facts: DraftedLabFacts): DraftedSimulation {
-  const { promise, states, faults, rules } = facts;
-  const departures = facts.simplifications.flatMap((each) => departureOf(each) ?? []);
+  const { promise, states, injected, assumed, variations, rules } = facts;
+  const departures = facts.simplifications.flatMap((each) => departureOf(each, variations) ?? []);
   const questions = rules.filter(({ isAdded }) => isAdded).map(questionOf);
   // The first remark admits any departure that matters and that no remark claims.
   const unclaimed = departures.filter(
-    ({ kind, affectsSafety }, at) =>
-      (kind === "differs" || affectsSafety) && !remarks.some((remark) => remark.departures.includes(at + 1)),
+    ({ kind, text }, at) =>
+      (kind === "differs" || !isMinorDeparture(text)) && !remarks.some((remark) => remark.departures.includes(at + 1)),
   );
   return {
     source: parts.source,
     title: plainLine(facts.title, fieldLengthMax),
-    summary: plainLine(facts.summary, summaryLengthMax),
     scope: phraseOf(parts.scope),
     omissions: phraseOf(parts.omissions),
     departures,
@@ -183,7 +172,7 @@ function finished(parts: DraftedParts, remarks: readonly DraftedRemark[], facts:
       const blocks = { ...remark.blocks, caveats: [...admitted.map(caveatOf), ...asked] };
       return span ? { number, span, heading, rule, blocks, markdown: remarkMarkdown(blocks) } : [];
     }),
-    checked: { promise: plainLine(promise, fieldLengthMax), states, faults, rules },
+    checked: { promise: plainLine(promise, fieldLengthMax), states, injected, assumed, variations, rules },
     questions,
   };
 }

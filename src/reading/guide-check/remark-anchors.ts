@@ -25,7 +25,12 @@ export function anchorProblems(parsed: ParsedRemarks, reading: Reading, paper: S
       const where = paper.sectionAt(place.span.start)?.name ?? `p. ${paper.pageAt(place.span.start)}`;
       problems.error(rangeOf(remark), `This passage is in ${where}, outside the step that its heading names.`);
     }
-    if (previous && place.span.start < previous.span.end) {
+    // A drafted run may share its passage with one of the commentary's remarks.
+    if (
+      previous &&
+      place.span.start < previous.span.end &&
+      previous.remark.simulation?.lab === remark.simulation?.lab
+    ) {
       const relation = place.span.end <= previous.span.start ? "comes before" : "overlaps";
       const other = rangeOf(previous.remark).line + 1;
       problems.warn(rangeOf(remark), `In the paper, this passage ${relation} the one on line ${other}.`);

@@ -41,8 +41,7 @@ export function remarkStops(
   return shown.map((remark) => {
     const { scene, paragraphs, fragments } = remark;
     const span = located.find((each) => each.remark === remark)?.span;
-    const name = scene.cue.kind === "paper" ? scene.cue.name : remark.figure;
-    const figure = paper && name !== undefined ? placeSpot(paper, name) : undefined;
+    const figure = paper && scene.cue.kind === "paper" ? placeSpot(paper, scene.cue.name) : undefined;
     const passageSpot = paper && span && spanSpot(paper, span);
     const spot = figure ?? passageSpot;
     const question = {

@@ -1,6 +1,9 @@
 // What is known about a simulation that a language model has drafted, once it has been run. It is plain data.
 import type { Scene } from "./scene";
 
+/** The most states that one search of a draft visits. */
+export const draftStatesMax = 3_000_000;
+
 /** A drafted simulation, with the scenes of its remarks. */
 export interface DraftedLabJob {
   /** The id by which the scenes name the simulation. */
@@ -19,8 +22,22 @@ export interface DraftedLabFinding {
   readonly isCosmetic?: true;
 }
 
+/** An assumption that the checker withdraws, to see whether a draft's property rests on it. */
+export type Variation = "reordering" | "duplicates" | "loss" | "crashes" | "amnesia";
+
+/** A search with every rule on, and one of the draft's assumptions withdrawn. */
+export interface VariedSearch {
+  readonly variation: Variation;
+  /** What was allowed, as a clause that follows "if". */
+  readonly condition: string;
+  /** "undecided" means that the search was too large, or that the code threw. */
+  readonly verdict: "holds" | "fails" | "undecided";
+  /** The shortest run that fails, if there is one: a sentence for each step, and then its harm. */
+  readonly counterexample: readonly string[];
+}
+
 export interface DraftedLabProgress {
-  readonly stage: "loading" | "safety" | "rules" | "pictures";
+  readonly stage: "loading" | "safety" | "rules" | "pictures" | Variation;
   /** The number of states that the current search has visited, or 0 if there is none. */
   readonly states: number;
 }
@@ -69,14 +86,16 @@ export interface NarratedScene {
 
 export interface DraftedLabFacts {
   readonly title: string;
-  readonly summary: string;
   readonly simplifications: readonly string[];
   /** The title of the first invariant. */
   readonly promise: string;
   /** The number of states that were searched with every rule on. */
   readonly states: number;
-  /** The kinds of fault that the search injected, such as "crashes". */
-  readonly faults: readonly string[];
+  /** The checker's own account of the faults in those searches, and of their assumptions. */
+  readonly injected: readonly string[];
+  readonly assumed: readonly string[];
+  /** Empty unless the draft has passed its other checks. */
+  readonly variations: readonly VariedSearch[];
   readonly rules: readonly CheckedRule[];
   /** One for each of the job's scenes. */
   readonly scenes: readonly NarratedScene[];

@@ -1,5 +1,5 @@
 // Adds a drafted simulation to a commentary's file. This is a stored format. The code is ID.lab.ts, beside the file,
-// which gains remarks that show it (see joined-remarks.ts) and a section that says what was checked:
+// which gains remarks that show it and a section that says what was checked:
 //
 //   ## About the simulation ID
 //
@@ -19,8 +19,6 @@ import { briefHeading, simulationHeading, simulationsIn, type WrittenRemark } fr
 export interface PlacedRun extends WrittenRemark {
   /** The id of the remark that precedes it in the paper. Absent if there is none. */
   readonly follows?: string | undefined;
-  /** Set if it is on that remark's passage, and so becomes part of it. */
-  readonly joins: boolean;
 }
 
 /** In its Markdown, links call the simulation "sim". */
@@ -40,13 +38,6 @@ const withId = (markdown: string, id: string): string =>
     /^(?:lab|rule):sim\b/.test(target.href) ? sliceOf(markdown, target).replace(":sim", `:${id}`) : undefined,
   );
 
-/** Makes a remark join the one with this id. Its cue is its first link. */
-const joining = (markdown: string, id: string): string =>
-  replaceSpans(markdown, targetsIn(markdown).slice(0, 1), (cue) => {
-    const target = sliceOf(markdown, cue);
-    return target.includes('"') ? target.replace('"', `"joins: ${id}; `) : `${target.slice(0, -1)} "joins: ${id}")`;
-  });
-
 const isHeading = (line: string): boolean => line.startsWith("## ");
 
 /** Returns the line at which the remarks start, which is below the brief. */
@@ -58,21 +49,20 @@ function firstRemarksLine(text: string): number {
 }
 
 function withRun(text: string, run: PlacedRun, registry: LabRegistry): string {
-  const { follows, joins } = run;
+  const { follows } = run;
   const lines = text.split("\n");
   const previous = follows === undefined ? undefined : linesOfRemark(text, follows, registry);
   // The reader may have deleted or reworded the previous remark in the meantime.
   let at = follows === undefined ? firstRemarksLine(text) : (previous?.end ?? lines.length);
-  const isJoined = joins && previous && follows !== undefined;
   const heading = `## ${run.heading || "Remarks"}`;
-  let isUnder = isJoined || lines.slice(0, at).findLast(isHeading) === heading;
+  let isUnder = lines.slice(0, at).findLast(isHeading) === heading;
   if (!isUnder) {
     // A heading in the middle of a section would take the remarks below it into another.
     const next = lines.findIndex((line, index) => index >= at && isHeading(line));
     isUnder = lines[next] === heading;
     at = next < 0 ? lines.length : next + Number(isUnder);
   }
-  const added = `${isUnder ? "" : `${heading}\n\n`}${isJoined ? joining(run.markdown, follows) : run.markdown}\n`;
+  const added = `${isUnder ? "" : `${heading}\n\n`}${run.markdown}\n`;
   const rest = lines.slice(at).join("\n");
   const head = endingInBlankLine(text.slice(0, text.length - rest.length));
   return head + added + (/^[^\n]/.test(rest) ? "\n" : "") + rest;
@@ -82,10 +72,9 @@ function withRun(text: string, run: PlacedRun, registry: LabRegistry): string {
 export function withSimulation(text: string, id: string, addition: SimulationAddition, registry: LabRegistry): string {
   if (simulationsIn(text).includes(id)) return text;
   const runs = addition.remarks.map((run) => ({ ...run, markdown: withId(run.markdown, id) }));
-  // Each goes directly below the remark that it follows, so the last goes in first, and one that joins goes in last.
-  const inOrder = runs.toReversed().toSorted((one, other) => Number(one.joins) - Number(other.joins));
+  // Each goes directly below the remark that it follows, so the last goes in first.
   return keepingLineEndings(text, (before) => {
-    const joined = inOrder.reduce((each, run) => withRun(each, run, registry), before);
-    return `${endingInBlankLine(joined)}## ${simulationHeading} ${id}\n\n${withId(addition.about, id)}\n`;
+    const withRuns = runs.reduceRight((each, run) => withRun(each, run, registry), before);
+    return `${endingInBlankLine(withRuns)}## ${simulationHeading} ${id}\n\n${withId(addition.about, id)}\n`;
   });
 }

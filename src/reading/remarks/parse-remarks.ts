@@ -28,8 +28,8 @@ import { collectLinks } from "../session/parse-links";
 import { parseSectionName } from "../session/parse-plan";
 import { type Problem, Problems } from "../model/problem";
 import type { LabRegistry, Reading } from "../model/session";
+import { splitJoins, withAttributedClaims } from "./compat/drafted-runs";
 import { evidenceLinksAsSpans } from "./evidence-links";
-import { reportOn, splitJoins, takesRun, withReport, withRun } from "./joined-remarks";
 import {
   briefHeading,
   evidenceScheme,
@@ -44,6 +44,7 @@ import {
   type WalkthroughStep,
 } from "./remark";
 import { endOf, type RemarkBlocks, remarksSections, type RemarksSection, stepNamedBy } from "./remark-blocks";
+import { reportOn, withReport } from "./reported-remarks";
 
 /** 0-based. `end` is the first line after the remark. */
 type RemarkLines = Readonly<Record<"cue" | "quotation" | "end", number>>;
@@ -71,7 +72,8 @@ export function parseRemarks(source: string, reading: PlannedReading, context: M
   const problems = new Problems();
   const warn: Warn = (message, line) => problems.warn({ line }, message);
   // A tag beside a cue or in a heading would hide what they are. `renderRemarks` flags the private remarks instead.
-  const body = withoutKeyMarkers(withoutPrivateTags(normalisedSource(source, problems, "Shorten its remarks.")));
+  const untagged = withoutPrivateTags(normalisedSource(source, problems, "Shorten its remarks."));
+  const body = withAttributedClaims(withoutKeyMarkers(untagged));
   const { tokens, render: renderTokens } = parseMarkdown(body, { ...context, glossary: undefined });
   const render: Render = (inlines) => renderTokens(inlines.map(evidenceLinksAsSpans));
   const isOurs = (href: string): boolean =>
@@ -104,10 +106,11 @@ export function parseRemarks(source: string, reading: PlannedReading, context: M
         problems.error({ line: lineOf(blocks.cue) }, message);
         continue;
       }
-      const id = remarkId(openingWords(fragments), lines);
+      const [joined, options] = splitJoins(titleOf(blocks.link));
+      // A run that was joined had no id, and must not take that of a later remark on its passage.
+      const id = remarkId(`${joined === undefined ? "" : "run "}${openingWords(fragments)}`, lines);
       const blocksOfType = (wanted: string): readonly Block[] => rest.filter(([{ type }]) => type === wanted);
       const prose = rest.filter(([{ type }]) => proseTypes.includes(type));
-      const [joins, options] = splitJoins(titleOf(blocks.link));
       const scene = { id: `remark:${id}`, ...sceneOf(blocks, options, [quotation, ...prose], registry, warn) };
       const page = pagePattern.exec(inlinesOf(quotation).at(-1)?.content ?? "")?.[1];
       const inlines = prose.flatMap(inlinesOf);
@@ -125,15 +128,8 @@ export function parseRemarks(source: string, reading: PlannedReading, context: M
         text: inlines.map(({ children }) => plainText(children ?? [])).join(" "),
         symbols: blocksOfType("table_open").flatMap((table) => symbolsIn(table, render, warn)),
       };
-      const own = { cue: lineOf(blocks.cue), quotation: lineOf(quotation), end: endOf(blocks) };
-      const above = blocks === section.remarks[0] ? undefined : remarks.at(-1);
-      if (above && above.id === joins && takesRun(above)) {
-        remarks.splice(-1, 1, withRun(above, remark));
-        lines.set(above.id, { ...own, ...lines.get(above.id), end: own.end });
-      } else {
-        remarks.push(remark);
-        lines.set(id, own);
-      }
+      remarks.push(remark);
+      lines.set(id, { cue: lineOf(blocks.cue), quotation: lineOf(quotation), end: endOf(blocks) });
     }
   }
   const brief = paragraphs.length > 0 && { brief: { paragraphs } };

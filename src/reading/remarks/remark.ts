@@ -65,8 +65,6 @@ export interface Remark extends Drafted {
   readonly symbols: readonly KeyRow[];
   /** Set if the picture is a drafted simulation. */
   readonly simulation?: SimulationReport;
-  /** The name of the paper's figure that was the picture until a run joined the remark. */
-  readonly figure?: string;
   /** Set on its author's page if the remark is withheld. */
   readonly isPrivate?: boolean;
   /** Set if the headline is only the name of the plan's step, and so asks nothing. */

@@ -8,7 +8,7 @@ import { isPrivateFile } from "../publishing/private-files";
 import { opensRange, tagsHeading } from "../publishing/wide-marks";
 import { parseMarkdown } from "../render/markdown";
 import { lineOf, titleOf } from "../scenes/find-scenes";
-import { splitJoins } from "./joined-remarks";
+import { splitJoins } from "./compat/drafted-runs";
 import { briefHeading, simulationsIn } from "./remark";
 import { remarksSections } from "./remark-blocks";
 
@@ -31,7 +31,7 @@ export function sharedRemarks(commentary: string): SharedRemarks {
   const context = { groups: [], registry: { lab: () => undefined, ids: [] }, home: () => undefined };
   const sections = remarksSections(parseMarkdown(withoutPrivateTags(lines.join("\n")), context).tokens);
   const remarks = sections.flatMap((section, at) => {
-    // The reader sees a remark and the run that joins it as one.
+    // A remark and the run that joined it were once shown as one, so a mark in either may be meant for both.
     const cues = section.remarks
       .filter(({ link }, index) => index === 0 || splitJoins(titleOf(link))[0] === undefined)
       .map(({ cue }) => lineOf(cue));

@@ -67,7 +67,9 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
   await step("after a repair and a review, a card says what was checked", async () => {
     const card = pane().getByRole("region", { name: "The simulation is ready" });
     await card.getByRole("heading", { name: "Tandem now runs beside §2 and §3" }).waitFor();
-    expect(await card.innerText()).toMatch(/“The seat is sold at most once” holds in all [\d,]+ states[^]*Not checked/);
+    expect(await card.innerText()).toMatch(
+      /“The seat is sold at most once” holds in all [\d,]+ states[^]*Only S1 may crash[^]*Not checked/,
+    );
     expect(model.requests[2]).toContain("does not compile");
     await takePicture(page, "simulate-c-arrival");
     expect(await findings(page, "arrival", { within: ".beside" })).toEqual([]);
@@ -77,21 +79,21 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     await takePicture(page, "simulate-d-first");
   });
 
-  await step("after a reload, the old remark has its words, its evidence and a run", async () => {
+  await step("after a reload, a remark and the run on its passage each have their own words", async () => {
     await window.reload();
     ({ page } = window);
     await bars(page).nth(1).click();
     await pane()
       .getByRole("link", { name: /So that no confirmed sale is lost/ })
       .waitFor();
-    await pane().getByText("This run has 1 simplification").waitFor();
+    await bars(page).nth(2).click();
+    await pane().getByText("Because a crash can destroy a sale").first().waitFor();
+    await pane().getByText("The checker found that the property fails if S1 or S2 restarts").first().waitFor();
     await picture(page).waitFor();
-    expect(await bars(page).count()).toBe(4);
+    expect(await bars(page).count()).toBe(5);
     await wear(page, "Light Modern");
-    await takePicture(page, "simulate-e-joined");
-    expect(await findings(page, "joined remark", { within: ".beside" })).toEqual([]);
-    await press(page, "Figure 1");
-    await pane().getByRole("figure", { name: "Figure 1" }).waitFor();
+    await takePicture(page, "simulate-e-run");
+    expect(await findings(page, "drafted run", { within: ".beside" })).toEqual([]);
     await press(page, "Walk me through it");
     await picture(page).waitFor();
     await pane().getByText("Checked for two buyers, one seat and one failover").click();
@@ -115,7 +117,7 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     await press(page, "Simulate this");
     await eventually(() => second.requests.join()).toMatch(/<passage>\s*Failover takes under a second/);
     await press(page, "Stop");
-    await pane().getByText("4 remarks by Oracle").waitFor();
+    await pane().getByText("5 remarks by Oracle").waitFor();
     await eventually(() => second.tokens[0]?.isCancellationRequested).toBe(true);
     expect(saved()).toEqual(before);
   });
@@ -146,7 +148,7 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     onTestFinished(() => site.close().finally(() => preview.dispose()));
     const [session] = globSync("**/tandem.html", { cwd: project.out });
     await site.goto(`${preview.url}${session}#/read/paper`);
-    await site.getByRole("button", { name: "Why wait for the backup?" }).click();
+    await site.getByRole("button", { name: "Why not confirm the sale at once?" }).click();
     await picture(site).waitFor();
     await site.getByText("Checked for two buyers").first().waitFor();
     await takePicture(site, "simulate-i-site");

@@ -54,6 +54,17 @@ it.each([
   expect(stop).toHaveBeenCalledOnce();
 });
 
+it("gives each further search its own time", async () => {
+  const { report } = await start();
+  for (const stage of ["safety", "reordering", "duplicates"])
+    for (let beat = 0; beat < 6; beat++) {
+      post({ ...progress, progress: { stage, states: beat } });
+      await vi.advanceTimersByTimeAsync(20_000);
+    }
+  post({ kind: "done", result: { findings: [] } });
+  expect(await report).toEqual({ findings: [] });
+});
+
 it("terminates the worker when the reader stops", async () => {
   const { controller, report } = await start();
   controller.abort(new Error("Stopped"));

@@ -107,7 +107,7 @@ it("the longest way to a simulation takes as many requests as the reader is told
   expect([requests.length, saved.length, simulationCost]).toEqual([6, 1, expect.stringContaining("two to six")]);
 });
 
-it("a draft that passes joins the remark on its passage, and says what was checked", async () => {
+it("a draft's runs keep their own titles, and say what was checked, injected and assumed", async () => {
   const { phase, requests, saved } = await converse([tandemReply, soundReview]);
   expect([phase.kind, requests.length, saved.length]).toEqual(["idle", 2, 1]);
   const { addition } = saved[0] as SimulationChange & { kind: "simulated" };
@@ -115,16 +115,24 @@ it("a draft that passes joins the remark on its passage, and says what was check
   expect(problems).toEqual([]);
   expect(remarks.map(({ scene }) => [scene.headline, scene.cue.kind])).toEqual([
     ["What happens in an ordinary sale?", "run"],
-    ["Why wait for the backup?", "run"],
+    ["Why wait for the backup?", "title"],
+    ["Why not confirm the sale at once?", "run"],
     ["What stops a primary that is still alive?", "run"],
     ["Is a second quick?", "title"],
   ]);
-  expect(remarks[1]!.simulation!.details).toContainEqual(
-    expect.stringMatching(/at most once” holds in all [\d,]+ states.*injected.*crash.*either of the 2 rules/),
-  );
-  const stories = remarks.map(({ paragraphs }) => /Tandem.*:<\/strong> Ann and Bob both want/.test(paragraphs.join()));
-  expect(stories.slice(0, 2)).toEqual([false, true]);
-  expect(remarks[2]!.simulation!.details[0]).toContain("Differs from the paper");
+  const { paragraphs, simulation } = remarks[2]!;
+  const words = (html: string): string => html.replaceAll(/<.*?>/g, "");
+  expect(simulation!.details.slice(0, 4).map(words)).toEqual([
+    expect.stringMatching(/at most once” holds in all [\d,]+ states.*either of the 2 rules/),
+    "Injected: crashes (at most 1); no lost messages, duplicated messages or link cuts.",
+    expect.stringMatching(/^Assumed: Messages may be reordered\..*Only S1 may crash\./),
+    "With other faults: the property fails if S1 or S2 restarts with its state lost. It still holds if a message is duplicated, if a message is lost or if S1 or S2 crashes.",
+  ]);
+  expect(paragraphs.map(words)).toEqual([
+    expect.stringMatching(/^Because a crash can destroy/),
+    expect.stringMatching(/^About this run\. Left out: the servers’ disks.*The checker found that the property fails/),
+  ]);
+  expect(simulation!.details.filter((html) => html.includes("retries, so"))).toHaveLength(1);
 });
 
 it("the news of a simulation leads to its normal case, wherever in the paper that is", async () => {

@@ -102,7 +102,7 @@ describe("a sound draft", () => {
       source: tandemSource,
       scope: "two buyers, one seat and one failover",
       omissions: "retries, and recruiting a new backup",
-      checked: { promise: "The seat is sold at most once", faults: ["crashes"], rules: { length: 2 } },
+      checked: { promise: "The seat is sold at most once", rules: { length: 2 } },
       questions: [],
     });
   });
@@ -111,7 +111,7 @@ describe("a sound draft", () => {
     const { remarks } = simulationOf(converse(tandemReply, soundReview));
     expect(remarks.map(({ heading, rule, blocks }) => [heading, rule, blocks.caveats.length])).toEqual([
       ["§2 Normal operation", undefined, 0],
-      ["§2 Normal operation", "waitForBackup", 1],
+      ["§2 Normal operation", "waitForBackup", 2],
       ["§3 Failover", "refuseOld", 2],
     ]);
     expect(
@@ -119,6 +119,34 @@ describe("a sound draft", () => {
         .map(({ href }) => href)
         .join(" "),
     ).toBe("lab:own/slow#told rule:own/refuseOld evidence:1 step:promoted step:resold step:refused step:told");
+  });
+
+  it("has a false claim about safety refuted, to its model and to the reader", () => {
+    const reply = edited(
+      tandemReply,
+      [`channels: "any"`, `channels: "fifo"`],
+      [
+        "simplifications: [",
+        `simplifications: ["Differs from the paper: messages arrive in order. Safety depends on it.",`,
+      ],
+    );
+    const conversation = converse(reply, soundReview);
+    expect(conversation.message).toMatch(
+      /<cosmetic>\n- Simplification 1 is wrong about safety.*holds if messages are reordered/,
+    );
+    expect(conversation.message).toMatch(/state lost, the invariant fails\.\n1\. /);
+    expect(simulationOf(conversation).departures[0]?.text).toMatch(
+      /in order\. The checker found that the property still holds if messages are reordered, although the model/,
+    );
+  });
+
+  it("is not failed by code that throws only under a fault that it rules out", () => {
+    const reply = edited(tandemReply, [
+      `if (client.told !== "waiting") return;`,
+      `if (client.told === "sold out") throw new Error("twice");\nif (client.told !== "waiting") return;`,
+    ]);
+    const { variations } = simulationOf(converse(reply, soundReview)).checked;
+    expect(variations[0]).toMatchObject({ variation: "duplicates", verdict: "undecided" });
   });
 
   it("admits a difference from the paper in its first remark, if no other does", () => {
@@ -463,6 +491,10 @@ describe("the first request", () => {
     expect(length - subject.passages.paper.text.length).toBeLessThan(35_000);
     expect(request({})?.messages[0]?.text).toContain("Failover takes under a second");
     expect(request({}, length - 2000)).toBeUndefined();
+  });
+
+  it("states the checker's real limit, and gives an example whose messages may be reordered", () => {
+    expect(request({})?.messages[0]?.text).toMatch(/under 3,000,000 states[^]*<example-reply>[^]*channels: "any"/);
   });
 
   it("names the reader's passage and the earlier simulations, if there are any", () => {

@@ -1,5 +1,5 @@
-// How a drafted simulation is stored in a commentary's file, and joins its remarks.
-import { expect, it } from "vitest";
+// How a drafted simulation is stored in a commentary's file.
+import { describe, expect, it } from "vitest";
 import { propertyIn, withoutFrontMatter } from "#reading/markdown/front-matter";
 import type { LabRegistry } from "#reading/model/session";
 import { withNoProtocol, withoutRemark } from "#reading/remarks/commentary-file";
@@ -51,10 +51,9 @@ Twelve seconds.
 const run = (title: string, place: Partial<PlacedRun>): PlacedRun => ({
   heading: "§2 Sealing",
   markdown: `> [${title}](lab:sim/late#sealed "keep: sealed")\n\n> ${title} [in the paper](rule:sim/seal)\n\nIt is refused.\n\n**Differs from the paper:** One log.\n\n1. Bob [is refused](step:sealed).`,
-  joins: false,
   ...place,
 });
-const joining = run("Late append", { follows: "a-sealed-segment", joins: true });
+const late = run("Late append", { follows: "a-sealed-segment" });
 
 const added = (remarks: readonly PlacedRun[], text = commentary): string =>
   withSimulation(text, "ferry", { code: "", about: "Checked for two.\n\n**Left out:** crashes.", remarks }, registry);
@@ -67,44 +66,15 @@ const parse = (text: string, labs = registry) =>
   );
 const titles = (text: string): string[] => parse(text).remarks.map(({ scene }) => scene.headline);
 
-it("a run joins the remark on its passage, which keeps its id, its words, its evidence and its figure", () => {
-  const [, before] = parse(commentary).remarks;
-  const { remarks, problems } = parse(added([joining]));
-  expect([remarks.length, problems]).toEqual([3, []]);
-  expect(remarks[1]).toMatchObject({
-    id: before!.id,
-    fragments: before!.fragments,
-    figure: "Figure 1",
-    paragraphs: [before!.paragraphs[0], expect.stringContaining("Differs from the paper:</strong> One log.")],
-    scene: { headline: "Why seal?", cue: { kind: "run" }, keep: [{ step: "sealed" }], switches: [{ lab: "ferry" }] },
+it("a run on a remark's passage is a second remark, and leaves the first as it was", () => {
+  const markdown = late.markdown.replace("> Late append [", "> A sealed segment … [");
+  const { remarks, problems } = parse(added([{ ...late, markdown }]));
+  expect([remarks.toSpliced(2, 1), problems]).toEqual([parse(commentary).remarks, []]);
+  expect(remarks[2]).toMatchObject({
+    paragraphs: ["It is refused.", expect.stringContaining("Differs from the paper:</strong> One log.")],
+    scene: { headline: "Late append", cue: { kind: "run" }, keep: [{ step: "sealed" }], switches: [{ lab: "ferry" }] },
     simulation: { lab: "ferry", summary: "Checked for two.", details: ["<strong>Left out:</strong> crashes."] },
   });
-  expect(remarks[1]!.walkthrough.map(({ html, phrase }) => [html.replaceAll(/<.*?>/g, ""), phrase])).toEqual([
-    ["Late append It is refused.", undefined],
-    ["Bob is refused.", 0],
-    ["Why seal? Ann’s lease runs out.", undefined],
-    ["Bob seals.", undefined],
-  ]);
-});
-
-it("a run's harmless departures are counted in its label, and any other stays beside its answer", () => {
-  const departures = [
-    "**Left out:** retries. Safety does not depend on it.",
-    "**The paper is silent:** Bob waits. Safety depends on it.",
-    "**Left out:** reads. Safety does not depend on it.",
-  ];
-  const markdown = joining.markdown.replace("**Differs from the paper:** One log.", departures.join("\n\n"));
-  const { paragraphs, simulation } = parse(added([{ ...joining, markdown }])).remarks[1]!;
-  const words = (html: string): string => html.replaceAll(/<.*?>/g, "");
-  expect(paragraphs.slice(1).map(words)).toEqual([
-    "About this run. The paper is silent: Bob waits. Safety depends on it.",
-  ]);
-  expect(simulation!.summary).toBe("Checked for two. This run has 2 simplifications.");
-  expect(simulation!.details.map((html) => words(html).split(".")[0])).toEqual([
-    "Left out: retries",
-    "Left out: reads",
-    "Left out: crashes",
-  ]);
 });
 
 it.each(["\n", "\r\n"])("other runs take their places in the paper's order, and no line changes (%j)", (ending) => {
@@ -113,9 +83,8 @@ it.each(["\n", "\r\n"])("other runs take their places in the paper's order, and 
     run("First", { heading: "Abstract" }),
     run("Second", { follows: "we-believe-that" }),
     run("Third", { follows: "a-sealed-segment" }),
-    joining,
     run("Fourth", { follows: "a-sealed-segment" }),
-    run("Last", { heading: "§3 Evaluation", follows: "one-that-has-been-deleted", joins: true }),
+    run("Last", { heading: "§3 Evaluation", follows: "one-that-has-been-deleted" }),
   ];
   const after = added(runs, before);
   expect(titles(after)).toEqual([
@@ -136,23 +105,83 @@ it.each(["\n", "\r\n"])("other runs take their places in the paper's order, and 
   expect(added(runs, after)).toBe(after);
 });
 
-it("a joined remark is deleted whole, and is as it was if its simulation has gone", () => {
-  const text = added([joining]);
-  expect(withoutRemark(text, "a-sealed-segment", registry)).not.toMatch(/Why seal|Late append/);
-  expect(parse(text, { ids: [], lab: () => undefined }).remarks).toEqual(parse(commentary).remarks);
+describe("a commentary that 0.14.0 stored", () => {
+  const departures = `**Left out:** retries. Safety does not depend on it.
+
+**Differs from the paper:** messages arrive in order. Safety depends on it.`;
+  const stored = `${commentary.replace(
+    "> [How long?]",
+    `> [Late append](lab:ferry/late#sealed "joins: a-sealed-segment; keep: sealed")
+
+> A sealed segment … [never accepts](rule:ferry/seal)
+
+It is refused.
+
+**Ferry:** Ann and Bob share a log.
+
+${departures}
+
+1. Bob [is refused](step:sealed).
+
+> [Mine](lab:none)
+
+> A sealed segment
+
+So.
+
+$&`,
+  )}
+## About the simulation ferry
+
+Checked for two.
+
+${departures}
+`;
+  const words = (html: string): string => html.replaceAll(/<.*?>/g, "");
+
+  it("shows a joined run under its own title, and every other remark under the id that it had", () => {
+    const { remarks, problems } = parse(stored);
+    expect([remarks[1], problems]).toEqual([parse(commentary).remarks[1], []]);
+    expect(remarks.slice(2, 4)).toMatchObject([
+      { scene: { headline: "Late append", keep: [{ step: "sealed" }] }, walkthrough: [{ phrase: 0 }] },
+      { id: "a-sealed-segment-2", scene: { headline: "Mine" } },
+    ]);
+    expect(titles(withoutRemark(stored, remarks[2]!.id, registry))).toEqual(titles(stored).toSpliced(2, 1));
+  });
+
+  it.each(["\n", "\r\n"])("gives each claim about safety as the model's, and counts none (%j)", (ending) => {
+    const { paragraphs, simulation, text } = parse(stored.replaceAll("\n", ending)).remarks[2]!;
+    const ordered = "Differs from the paper: messages arrive in order. The model thinks that safety depends on it.";
+    expect(paragraphs.map(words)).toEqual([
+      "It is refused.",
+      "About this run. Ferry: Ann and Bob share a log.",
+      `About this run. ${ordered}`,
+    ]);
+    expect([simulation!.summary, ...simulation!.details.map(words)]).toEqual([
+      "Checked for two.",
+      "Left out: retries. The model thinks that this story does not depend on it, though the real protocol may.",
+      ordered,
+    ]);
+    expect(text).not.toContain("Safety d");
+  });
+
+  it.each(["as I corrected it", "It is refused"])(
+    "withholds a remark and its joined run if “%s” is private",
+    (marked) => {
+      const { text } = sharedRemarks(stored.replace(marked, `${marked} #private `));
+      expect(titles(text)).toEqual(["Why not agree?", "Mine", "How long?"]);
+    },
+  );
 });
 
-it.each(["as I corrected it", "It is refused"])(
-  "a private mark after “%s” withholds the whole joined remark",
-  (words) => {
-    const { text } = sharedRemarks(added([joining]).replace(words, `${words} #private `));
-    expect(titles(text)).toEqual(["Why not agree?", "How long?"]);
-  },
-);
+it("a person's own claim about safety is not given to a model", () => {
+  const text = commentary.replace("Twelve seconds.", "$&\n\n**Left out:** drift. Safety depends on it.");
+  expect(parse(text).remarks[2]!.text).toContain("drift. Safety depends on it.");
+});
 
 it("tags that ended the file still stop its sharing once a simulation lies below them", () => {
   const tagged = `${commentary}\n#reading #private\n`;
-  for (const text of [tagged, added([joining], tagged)]) expect(sharedRemarks(text).text).toBe("");
+  for (const text of [tagged, added([late], tagged)]) expect(sharedRemarks(text).text).toBe("");
 });
 
 it("a run from another section leaves the remarks below it in theirs", () => {
@@ -162,8 +191,8 @@ it("a run from another section leaves the remarks below it in theirs", () => {
 });
 
 it("a remark that the reader adds at the end of the file leaves the report as it was", () => {
-  const { remarks, problems } = parse(`${added([joining])}\n> [Mine](lab:none)\n\n> The end\n\nSo.\n`);
-  expect([remarks.length, remarks[1]!.simulation?.summary, problems]).toEqual([4, "Checked for two.", []]);
+  const { remarks, problems } = parse(`${added([late])}\n> [Mine](lab:none)\n\n> The end\n\nSo.\n`);
+  expect([remarks.length, remarks[2]!.simulation?.summary, problems]).toEqual([5, "Checked for two.", []]);
 });
 
 it("a simulation's id is a file's name, and changes with its code", () => {

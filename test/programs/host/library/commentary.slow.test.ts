@@ -81,7 +81,6 @@ const run = {
   heading: "§1",
   markdown: "> [Who waits?](lab:sim/start)\n\n> The [pier](rule:sim/wait)\n\nA boat.",
   follows: "the-pier",
-  joins: true,
 };
 const simulation = { reading, code, about: "Checked for two boats.", remarks: [run] };
 
@@ -92,7 +91,8 @@ it("a simulation needs no trust, gives its paper switches, and is deleted with i
   const { remarks } = (await call("commentary", { reading })).commentary!.remarks;
   expect(remarks.map(({ scene, simulation: report }) => [scene.headline, report?.lab])).toEqual([
     ["Why tide?", undefined],
-    ["Why pier?", lab],
+    ["Why pier?", undefined],
+    ["Who waits?", lab],
   ]);
   expect([filesWith("Tides"), filesWith("only in the sandbox", home)]).toEqual([[], [`commentaries/${lab}.lab.ts`]]);
   expect((await call("codeOf", { lab })).isTrusted).toBe(false);
@@ -117,20 +117,20 @@ it("a simulation is shared with its commentary, and ▷ opens its paper at its f
   const { lab } = await call("addSimulation", simulation);
   await call("shareCommentary", { reading });
   expect(filesWith("Tides")).toEqual([`sessions/scheduling-boats-in-a-small-harbour/${lab}.lab.ts`]);
-  expect((await call("remarks", { reading })).remarks[1]?.simulation?.summary).toBe("Checked for two boats.");
+  expect((await call("remarks", { reading })).remarks[2]?.simulation?.summary).toBe("Checked for two boats.");
   expect((await call("paperInfo", { reading })).paper?.stated?.rules).toMatchObject([{ lab, id: "wait" }]);
   const workbench = await services.sessions.workbench();
   const entry = allSessions(workbench.catalogue).find(({ labs }) => labs[0]?.id === lab)!;
   expect([entry.problems, entry.remarksFiles]).toEqual([[], []]);
   const place = whereToOpen({ kind: "simulation", lab: entry.labs[0]!, source: { kind: "row", entry } }, workbench);
-  expect(place).toMatchObject({ kind: "beside", passage: { anchor: expect.stringMatching(/--the-pier$/) } });
+  expect(place).toMatchObject({ kind: "beside", passage: { anchor: expect.stringMatching(/--the-pier-2$/) } });
 });
 
 it.each(["withheld", "deleted"])("a simulation whose only remark is %s is not shared", async (fate) => {
   const { call, filesWith } = await withCommentary({ user: agreeing });
   const markdown = run.markdown + (fate === "withheld" ? " #private" : "");
   const { lab } = await call("addSimulation", { ...simulation, remarks: [{ ...run, markdown }] });
-  if (fate === "deleted") await call("deleteRemark", { reading, remark: "the-pier" });
+  if (fate === "deleted") await call("deleteRemark", { reading, remark: "the-pier-2" });
   await call("shareCommentary", { reading });
   expect(["Why tide", "Tides", "two boats", lab].map((words) => filesWith(words).length)).toEqual([1, 0, 0, 0]);
 });
@@ -142,7 +142,7 @@ it("a remark says that its simulation was checked only while the code is as it w
   const summaryOf = async (text: string) => {
     disk.put(`${home}/commentaries/${lab}.lab.ts`, text);
     await services.library.refresh();
-    return (await call("commentary", { reading })).commentary?.remarks.remarks[1]?.simulation?.summary;
+    return (await call("commentary", { reading })).commentary?.remarks.remarks[2]?.simulation?.summary;
   };
   expect(await summaryOf(drafted.replaceAll("\n", "\r\n"))).toBe(simulation.about);
   expect(await summaryOf(`${drafted}const = "`)).toContain("has been edited");

@@ -4,20 +4,38 @@ import { useMemo } from "preact/hooks";
 import type { PaperLine } from "#reading/papers/text/lines";
 import type { PaperParts } from "../paper-parts";
 import { MarginValues } from "./margin-values";
-import { passageBoxes } from "./passage-boxes";
+import { type PassageBox, passageBoxes } from "./passage-boxes";
 import { markerId, type NumberedRemark, type ShownRemarks } from "./shown-remarks";
+import { stackedTops } from "./stacked-tops";
 
 interface Props extends ShownRemarks {
   readonly paper: PaperParts;
   readonly lines: readonly PaperLine[];
 }
 
+/** In pixels. */
+const NUMBER_HEIGHT = 21;
+
+/** Two remarks may share a passage, so a bar starts lower if its number would cover another. */
+function withNumbersApart(passages: readonly (readonly PassageBox[])[]): readonly (readonly PassageBox[])[] {
+  const firsts = passages.flatMap(([first]) => first ?? []);
+  const tops = stackedTops(
+    firsts.map(({ side, top }) => ({ side, middle: top + NUMBER_HEIGHT / 2, height: NUMBER_HEIGHT })),
+  );
+  return passages.map((boxes) =>
+    boxes.map((box) => {
+      const top = tops[firsts.indexOf(box)] ?? box.top;
+      return { ...box, top, bottom: Math.max(box.bottom, top) };
+    }),
+  );
+}
+
 export function RemarkMarks({ paper, lines, placed, current, seen, pacing, choose }: Props): JSX.Element {
   const { map } = paper.viewer;
-  const passages = useMemo(
-    () => placed.map((each) => ({ each, boxes: passageBoxes(map, lines, each.lines) })),
-    [placed, lines, map.layoutCount],
-  );
+  const passages = useMemo(() => {
+    const boxes = withNumbersApart(placed.map((each) => passageBoxes(map, lines, each.lines)));
+    return placed.map((each, at) => ({ each, boxes: boxes[at] ?? [] }));
+  }, [placed, lines, map.layoutCount]);
   const { currentPage } = paper.state;
   const isNear = ({ lines: { start, end } }: NumberedRemark): boolean =>
     (lines[start]?.page ?? 0) <= currentPage + 1 && (lines[end - 1]?.page ?? 0) >= currentPage - 2;

@@ -1,6 +1,8 @@
 // “About this simulation”: its scenarios or its author's guide, its scope and simplifications, and keyboard shortcuts.
 import type { JSX } from "preact";
 import { scenarioGuide } from "#simulator/lab-kit/guide";
+import { withAttributedOpinion } from "#reading/model/departures";
+import { isDraftedLab } from "../code/lab-code";
 import { GuideText } from "../guide-text";
 import { LinkedNotes } from "../linked-notes";
 import { followLink } from "../state/opening";
@@ -33,7 +35,7 @@ export const AboutTool = ({ state: { lab, scenario }, setState, port }: ToolProp
           </p>
           <ul>
             {lab.simplifications.map((sentence) => (
-              <li key={sentence}>{sentence}</li>
+              <li key={sentence}>{isDraftedLab(lab.id) ? withAttributedOpinion(sentence) : sentence}</li>
             ))}
           </ul>
         </>

@@ -18,7 +18,7 @@ interface Options {
 
 /** The sandbox stops a function that hangs, so these limits catch code that is merely slow in every call. */
 const silenceSecondsMax = 30;
-const secondsMax = 180;
+const stageSecondsMax = 180;
 
 /** A draft that cannot be run gets a finding. Rejects only if `signal` aborts, or if the worker cannot be started. */
 export async function checkDraftedLab(
@@ -45,7 +45,8 @@ export async function checkDraftedLab(
           ),
         seconds * 1000,
       );
-    const deadline = giveUpAfter(secondsMax);
+    let stage: DraftedLabProgress["stage"] | undefined;
+    let deadline = giveUpAfter(stageSecondsMax);
     let silence = giveUpAfter(silenceSecondsMax);
     const abort = (): void => reject(signal.reason as Error);
     signal.addEventListener("abort", abort);
@@ -61,6 +62,11 @@ export async function checkDraftedLab(
         if (data.kind !== "progress") return resolve(data.kind === "done" ? data.result : unrunnable(data.why));
         clearTimeout(silence);
         silence = giveUpAfter(silenceSecondsMax);
+        if (data.progress.stage !== stage) {
+          ({ stage } = data.progress);
+          clearTimeout(deadline);
+          deadline = giveUpAfter(stageSecondsMax);
+        }
         onProgress(data.progress);
       },
     );

@@ -23,6 +23,11 @@ const checkTexts: Readonly<Record<DraftedLabProgress["stage"], string>> = {
   safety: "Checking every order of events",
   rules: "Checking that each rule is needed",
   pictures: "Checking the pictures",
+  reordering: "Searching again with reordered messages",
+  duplicates: "Searching again with a duplicated message",
+  loss: "Searching again with a lost message",
+  crashes: "Searching again with a crash of any server",
+  amnesia: "Searching again with a server that loses its state",
 };
 
 const modelTexts = {

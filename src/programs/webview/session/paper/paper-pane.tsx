@@ -184,8 +184,7 @@ function usePicture(props: Props): Picture {
   usePointedFigures(props, cited, picture.kind === "scene");
   const [nearest] = all.figures;
   const showFigures = nearest && (() => cited.choose(nearest));
-  const displaced =
-    remark?.simulation && (mentions.find(({ target }) => target.name === remark.figure) ?? named[0] ?? nearest);
+  const displaced = remark?.simulation && (named[0] ?? nearest);
   const ways = {
     showFigures,
     figure: displaced && { name: displaced.target.name, show: () => cited.choose(displaced) },

@@ -213,7 +213,7 @@ export const product = [
     external: ["@grpc/proto-loader"],
     alias: { "readable-stream": "node:stream" },
   },
-  { entryPoints: ["src/programs/host/node/disk/rename-over.ts"], outfile: "dist/rename-over.js", ...node },
+  { entryPoints: ["src/programs/writer/node/node-disk.ts"], outfile: "dist/node-disk.js", ...node },
   {
     entryPoints: ["src/programs/host/node/watching/watch-subfolders.ts"],
     outfile: "dist/watch-subfolders.js",

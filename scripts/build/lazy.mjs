@@ -18,7 +18,7 @@ export const lazyInNode = [
   "src/programs/host/node/real-programs/start-program.ts",
   "src/programs/site/publishing.ts",
   "src/programs/site/members-only-folder.ts",
-  "src/programs/host/node/disk/rename-over.ts",
+  "src/programs/writer/node/node-disk.ts",
   "src/programs/host/node/watching/watch-subfolders.ts",
   "src/programs/host/node/network/guarded-fetch.ts",
 ];

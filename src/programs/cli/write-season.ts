@@ -26,7 +26,7 @@ import { hereAndNow, type ImportSource, readPinned } from "#reading/importer/sea
 import { mergedTable } from "#reading/importer/season/table";
 import { localFiles } from "#programs/site/local-files";
 import { isInSessions } from "#programs/site/read/season-layout";
-import { editFiles } from "#programs/site/write/write-files";
+import { editFiles, finishInterruptedChange } from "#programs/site/write/write-files";
 import { UsageError } from "./arguments";
 
 interface ImportResult {
@@ -56,6 +56,7 @@ export async function writeSeason(
 ): Promise<ImportResult> {
   if (folder === "" || statSync(folder, { throwIfNoEntry: false })?.isDirectory() === false)
     throw new UsageError("--out must name a folder.");
+  finishInterruptedChange(folder);
   const season = await readSeasonIn(folder);
   const target = { folder, season };
   const now = hereAndNow();

@@ -54,6 +54,10 @@ export class MemoryDisk {
     this.#link(path);
   }
 
+  realPath(path: string): string {
+    return this.#resolve(Uri.file(path)).path;
+  }
+
   #resolve(uri: Uri): Uri {
     for (const [path, target] of this.#targets)
       if (`${uri.path}/`.startsWith(`${path}/`)) return Uri.file(target + uri.path.slice(path.length));
@@ -185,8 +189,12 @@ export class MemoryDisk {
     return true;
   }
 
-  async delete(path: Uri): Promise<void> {
+  async delete(path: Uri, { recursive = false } = {}): Promise<void> {
     const uri = this.#resolve(path);
+    if (recursive && this.#folders.has(uri.path)) {
+      this.#change(uri);
+      return this.removeFolder(uri.path);
+    }
     this.#get(uri);
     this.#change(uri);
     this.remove(uri.path);

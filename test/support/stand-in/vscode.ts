@@ -4,6 +4,7 @@ import { lazy } from "#programs/host/platform/lazy";
 import { Disposable, EventEmitter, Uri } from "./basics";
 import type { ScriptedModel } from "./language-models";
 import { MemoryDisk } from "./memory-disk";
+import { writerDisk } from "./writer-disk";
 import { type Answer, createPrompts } from "./prompts";
 
 export { Disposable, EventEmitter, FileSystemError, Uri } from "./basics";
@@ -34,9 +35,9 @@ export const world = {
   runCommand: (_id: string, ..._args: readonly unknown[]): unknown => undefined,
 };
 
-// The host replaces files with Node's rename, which has to reach the same disk as the editor's API.
+// The host writes through Node, which has to reach the same disk as the editor's API.
 Object.assign(lazy, {
-  disk: async () => ({ renameOver: (from: string, to: string) => world.disk.renameOver(from, to) }),
+  disk: async () => ({ asyncDisk: writerDisk(world.disk), toDiskPath: (path: string) => path }),
 });
 
 export const events = {

@@ -1,6 +1,7 @@
 // The folder of shared papers. It is listed on every call, so that withdrawing a paper takes effect at once.
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from "node:fs";
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from "node:fs";
 import { join } from "node:path";
+import { replaceFiles } from "#programs/site/write/write-files";
 import { getOrInsert } from "#base/maps";
 import { decodeText } from "#reading/decode-text";
 import { SourcePaper } from "#reading/guide-check/source-paper";
@@ -52,8 +53,7 @@ export class SharedPapers {
   /** Returns the paper's id. */
   add(record: SharedPaperRecord): string {
     const id = sharedPaperId(record, this.all());
-    mkdirSync(this.#pathOf("."), { recursive: true });
-    writeFileSync(this.#pathOf(`${id}.json`), JSON.stringify(record));
+    replaceFiles([[this.#pathOf(`${id}.json`), JSON.stringify(record)]]);
     return id;
   }
 

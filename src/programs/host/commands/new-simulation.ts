@@ -6,7 +6,7 @@ import type { FeatureCommands } from "../platform/commands";
 import type { FeatureServices } from "./services";
 import { paperExamples, starterExample } from "#simulations/examples";
 import { exercises, isExercise } from "#simulations/exercises";
-import { writeFile } from "../platform/group-gate";
+import { writeWhole } from "../platform/group-gate";
 
 interface Template extends vscode.QuickPickItem {
   /** The name of its file in `media/examples/simulations/`, or the id of a built-in simulation. */
@@ -96,7 +96,7 @@ async function openSimulationSource(services: FeatureServices, subject: unknown)
 
 /** Never overwrites an existing file. */
 async function createFile(file: vscode.Uri, text: string): Promise<void> {
-  if (!(await exists(file))) await writeFile(file, text);
+  if (!(await exists(file))) await writeWhole(file, text);
 }
 
 /** Opens the authors' guide in the Markdown preview. */
@@ -121,7 +121,7 @@ async function createAndOpen(
   text: string,
   shown: Opening = { file, target: todoCall },
 ): Promise<void> {
-  await writeFile(vscode.Uri.joinPath(file, "../lab-kit.d.ts"), await readShippedFile(services, "dist/lab-kit.d.ts"));
+  await writeWhole(vscode.Uri.joinPath(file, "../lab-kit.d.ts"), await readShippedFile(services, "dist/lab-kit.d.ts"));
   await createFile(file, text);
   const wasOpen = vscode.window.tabGroups.all.some(({ tabs }) =>
     tabs.some(({ input }) => input instanceof vscode.TabInputText && input.uri.toString() === shown.file.toString()),

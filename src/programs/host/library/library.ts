@@ -4,8 +4,9 @@ import * as vscode from "vscode";
 import { detailsFile, ignoredFolders, isMembersOnly, membersOnlyFolder } from "#reading/publishing/audience";
 import { getOrInsert } from "#base/maps";
 import { isExercise } from "#simulations/exercises";
-import { withTempFilesAdopted } from "../platform/atomic-write";
-import { sharedFileAt } from "../platform/editor-file";
+import { describeSaveError } from "#base/save-error";
+import { isJournal } from "#programs/writer/journal";
+import { finishInterruptedIn } from "../platform/editor-file";
 import { listEntries, listFolder, readText } from "../platform/files";
 import { reportEncoding } from "../platform/report-encoding";
 import { decodeText } from "#reading/decode-text";
@@ -424,7 +425,12 @@ async function seasonFoldersIn(projects: readonly vscode.Uri[]): Promise<readonl
   );
 }
 
-/** Restores any file whose save was cut short, as one can be when the window reloads during a meeting. */
+/** Completes a change that was cut short, as one can be when the window reloads during an import. */
 async function listFiles(folder: vscode.Uri): Promise<readonly string[]> {
-  return withTempFilesAdopted(await listFolder(folder), (name) => sharedFileAt(vscode.Uri.joinPath(folder, name)));
+  const names = await listFolder(folder);
+  if (!names.some(isJournal) || !vscode.workspace.isTrusted) return names;
+  await finishInterruptedIn(folder).catch(
+    (error: unknown) => void vscode.window.showErrorMessage(describeSaveError(error, folder.fsPath, "season")),
+  );
+  return listFolder(folder);
 }

@@ -4,7 +4,7 @@ import * as vscode from "vscode";
 import { hashText } from "#reading/hash";
 import { ignoring } from "#programs/wire/failures";
 import { contains, describeRefusal, exists, isSameFolder, parentOf, unlessAbsent, userHome } from "../platform/files";
-import { guardWrites, hasSessions, writeFile } from "../platform/group-gate";
+import { guardWrites, hasSessions, writeWhole } from "../platform/group-gate";
 import { errorWithRemedy } from "#base/save-error";
 import type { NoteFolders } from "./note-folders";
 
@@ -74,7 +74,7 @@ export class PersonalFolder implements vscode.Disposable {
     // macOS may refuse to list a folder whose existence it admits.
     if (await unlessAbsent(vscode.workspace.fs.readDirectory(home))) {
       if (!this.#seen.has(name) && this.#seen.add(name) && !(await exists(marker)))
-        await writeFile(marker, String(home)).catch(ignoring("the next window writes the marker"));
+        await writeWhole(marker, String(home)).catch(ignoring("the next window writes the marker"));
       return undefined;
     }
     // Versions of its notes also show that the folder has existed.

@@ -48,7 +48,7 @@ export async function saveExport({
     return undefined;
   // The main file comes last, so that it never refers to a figure that is missing.
   for (const { uri, content } of files.toReversed())
-    await writeWhole(uri, content).catch((cause: unknown) => {
+    await writeWhole(uri, content, { keepsLinks: true }).catch((cause: unknown) => {
       throw new Error(describeSaveError(cause, uri.fsPath), { cause });
     });
   return files[0]?.uri;

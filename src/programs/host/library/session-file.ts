@@ -6,9 +6,11 @@ import { collapseWhitespace } from "#base/text";
 import { type NewQuestion, newQuestionFiles } from "#reading/meeting/question-files";
 import type { FileChange } from "#reading/session/edit-front-matter";
 import type { Session } from "#reading/model/session";
-import { isSessionFile } from "#reading/session/session-file";
+import { changeFiles } from "#programs/writer/change-files";
+import { runAsync } from "#programs/writer/disk";
+import { finishInterruptedIn, locate } from "../platform/editor-file";
 import { lazy } from "../platform/lazy";
-import { SharedTextFiles } from "../platform/shared-text-file";
+import { findDirtyDocument, SharedTextFiles } from "../platform/shared-text-file";
 import type { SessionEntry } from "./catalogue";
 import type { SessionLibrary } from "./library";
 import { passGate } from "../platform/group-gate";
@@ -66,32 +68,34 @@ export async function addQuestionsTo(
   await library.refresh();
 }
 
-const writesAtOnce = 16;
-
-/** Tries every change before writing any, so that one broken file does not leave the season half changed. */
+/**
+ * Applies all the changes or none, in order. A file with unsaved edits can be changed only through its editor, so in
+ * that case the files are changed one by one, after every change has been tried.
+ */
 export async function applyChanges(folder: vscode.Uri, changes: readonly FileChange[], known = ""): Promise<void> {
-  const added: FileChange[] = [];
-  for (const each of changes) {
-    const { name, change } = each;
+  const uriOf = (name: string): vscode.Uri => vscode.Uri.joinPath(folder, name);
+  await finishInterruptedIn(folder);
+  const edits = new Map<string, Record<"name" | "path" | "before" | "after", string>>();
+  for (const { name, change } of changes) {
     try {
-      const uri = vscode.Uri.joinPath(folder, name);
-      const before = await files.read(uri);
-      if (before === "" && isSessionFile(name, "", true)) added.push(each);
-      await passGate(uri, { content: change(before), known: `${before}\n${known}` });
+      const { path } = await locate(uriOf(name));
+      const before = edits.get(path)?.before ?? (await files.read(uriOf(name)));
+      const after = change(edits.get(path)?.after ?? before);
+      await passGate(uriOf(name), { content: after, known: `${before}\n${known}` });
+      if (after !== before) edits.set(path, { name, path, before, after });
     } catch (cause) {
       throw new Error(vscode.l10n.t("{0} cannot be changed. {1}", name, errorMessage(cause)), { cause });
     }
   }
-  const write = ({ name, change }: FileChange): Promise<void> =>
-    files.change(vscode.Uri.joinPath(folder, name), change, known).catch((cause: unknown) => {
-      throw new Error(describeSaveError(cause, name), { cause });
-    });
-  // Each write waits to see that it has lasted. New sessions that follow one another wait together.
-  const batch: Promise<void>[] = [];
-  for (const change of changes) {
-    if (!added.includes(change) || batch.length === writesAtOnce) await Promise.all(batch.splice(0));
-    if (added.includes(change)) batch.push(write(change));
-    else await write(change);
+  const explain = (cause: unknown, path: string): Error =>
+    new Error(describeSaveError(cause, edits.get(path)?.name ?? path), { cause });
+  if (changes.length > 1 && !changes.some(({ name }) => findDirtyDocument(uriOf(name)))) {
+    const { disk, path } = await locate(folder);
+    const isWithin = [...edits.keys()].every((each) => each.startsWith(`${path}/`));
+    return runAsync(changeFiles(disk, [...edits.values()], { explain, ...(isWithin && { root: path }) }));
   }
-  await Promise.all(batch);
+  for (const { name, change } of changes)
+    await files.change(uriOf(name), change, known).catch((cause: unknown) => {
+      throw explain(cause, name);
+    });
 }

@@ -4,7 +4,7 @@ import * as vscode from "vscode";
 import { Queue } from "#programs/wire/queue";
 import type { CoreServices } from "../library/core";
 import { contains, exists } from "../platform/files";
-import { writeFile } from "../platform/group-gate";
+import { writeWhole } from "../platform/group-gate";
 import type { NoteStore } from "./note-store";
 
 const notesFolder = "notes";
@@ -22,7 +22,7 @@ export function backUpStoredNotes(
     const hasRestored = isNewStorage && (await personalStore.restore(notesFolder));
     if (hasRestored) await files.revalidate().then(() => library.refreshPapers());
     const lacking = await personalStore.lackingBackup(notesFolder);
-    if (isNewStorage && (hasRestored || lacking.length > 0)) await writeFile(marker, "");
+    if (isNewStorage && (hasRestored || lacking.length > 0)) await writeWhole(marker, "");
     for (const file of lacking) await personalStore.backUp(file);
   };
   const queue = new Queue();

@@ -2,7 +2,6 @@
 // folder while a second window, or the window before a reload, still holds it.
 import * as vscode from "vscode";
 import { decodeUnicode } from "#base/unicode";
-import { exists } from "../platform/files";
 import type { PersonalStore } from "../library/personal-store";
 import { hashText } from "#reading/hash";
 import type { SessionEntry } from "../library/catalogue";
@@ -12,7 +11,7 @@ import type { DraftRecord } from "#programs/wire/drafts/draft";
 import type { RetiredStateKey } from "#programs/wire/stored-keys";
 import { type DraftFolder, Drafts } from "./drafts";
 import { releasedHostDrafts } from "#programs/migrations/host-drafts";
-import { writeFile } from "../platform/group-gate";
+import { writeWhole } from "../platform/group-gate";
 
 /** Returns a name for the workspace that is the same in every window with the same folders. */
 function workspaceName(): string {
@@ -50,18 +49,7 @@ export function openDrafts(
           .filter((name) => name.endsWith(".json"))
           .map((name) => read(uriOf(name))),
       ),
-    write: (name, text) => store.write(uriOf(name), (place) => writeFile(place, text)),
-    rename: async (from, to) => {
-      const source = (await store.find(uriOf(from))) ?? uriOf(from);
-      const target = vscode.Uri.joinPath(source, "..", to);
-      return vscode.workspace.fs.rename(source, target).then(
-        () => true,
-        async (error: unknown) => {
-          if (await exists(target)) return false;
-          throw error;
-        },
-      );
-    },
+    write: (name, text) => store.write(uriOf(name), (place) => writeWhole(place, text)),
     remove: (name) => store.remove(uriOf(name)),
   };
   const earlier = Promise.all([read(vscode.Uri.joinPath(root, `${workspace}.json`)), migratedAnswers]).then(

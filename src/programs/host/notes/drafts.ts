@@ -17,9 +17,8 @@ type LiveRecord = StoredRecord & { readonly draft: Draft };
 export interface DraftFolder {
   /** Returns the content of each JSON file that can be read. */
   readAll(): Promise<readonly unknown[]>;
+  /** Atomic, because a record can arrive twice and a failed second write must not damage the first. */
   write(name: string, text: string): Promise<void>;
-  /** Returns false, and changes nothing, if the target exists. */
-  rename(from: string, to: string): Promise<boolean>;
   /** Succeeds if the file does not exist. */
   remove(name: string): Promise<void>;
 }
@@ -109,15 +108,7 @@ export class Drafts {
     for (const { id } of batch) this.#unwritten.delete(id);
   }
 
-  /** A record can arrive twice. Writing it in place would truncate the good file if the second write failed. */
-  async #write(name: string, content: object): Promise<void> {
-    const temporary = `${randomId(12)}.tmp`;
-    let isRenamed = false;
-    try {
-      await this.#folder.write(temporary, JSON.stringify(content));
-      isRenamed = await this.#folder.rename(temporary, `${name}.json`);
-    } finally {
-      if (!isRenamed) await this.#folder.remove(temporary);
-    }
+  #write(name: string, content: object): Promise<void> {
+    return this.#folder.write(`${name}.json`, JSON.stringify(content));
   }
 }

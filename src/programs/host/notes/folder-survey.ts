@@ -10,7 +10,6 @@ import { anchoredNoteIds, parseAnchorsFile } from "#reading/notes/anchors-file";
 import { type FileId, fileIdIn, parseFileId } from "#reading/notes/file-identity";
 import { mayHaveNotes, noteBlocks, parseNotesFile } from "#reading/notes/notes-file";
 import { markdownFor, type NoteFiles, noteFilesFor } from "../library/note-locations";
-import { targetOfTemp } from "../platform/atomic-write";
 import { familyOf, type FileCache } from "../platform/file-cache";
 import { baseName, contains, filesUnder, isVisibleFolder, parentOf, readText } from "../platform/files";
 import { ignoring } from "#programs/wire/failures";
@@ -226,13 +225,10 @@ export class FolderSurvey {
     return isVisibleFolder(folder) && this.#options.isSearched(folder);
   }
 
-  /** Returns the Markdown and anchors files. One counts even if a crash has left only its temp file. */
+  /** Returns the Markdown and anchors files. */
   async #list(): Promise<readonly vscode.Uri[]> {
-    return (await filesUnder(this.#root, (folder) => this.#isEntered(folder))).flatMap((file) => {
-      const target = targetOfTemp(baseName(file));
-      if (!isSurveyed(target ?? baseName(file))) return [];
-      return target === undefined ? file : vscode.Uri.joinPath(file, "..", target);
-    });
+    const files = await filesUnder(this.#root, (folder) => this.#isEntered(folder));
+    return files.filter((file) => isSurveyed(baseName(file)));
   }
 
   #record(uri: vscode.Uri, text: string): void {

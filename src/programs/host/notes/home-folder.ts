@@ -6,7 +6,7 @@ import { homeSetting, seasonsWithNotes } from "../library/note-folders";
 import { homeFolderName } from "../library/notes-path";
 import { storeIn } from "../library/personal-store";
 import { baseName, exists, isSameFolder, listFolder, browse } from "../platform/files";
-import { isInGroupFolder, writeFile } from "../platform/group-gate";
+import { isInGroupFolder, writeWhole } from "../platform/group-gate";
 import { isOneFolder } from "./move-files";
 import { countToMove, type HomeChange, type HomeServices, moveHome } from "./move-home";
 
@@ -198,7 +198,7 @@ export async function checkHomeFolder(services: HomeServices): Promise<boolean> 
     keep,
   );
   if (answer === choose) await chooseOrExplain(services);
-  if (answer === keep) await writeFile(consent, "");
+  if (answer === keep) await writeWhole(consent, "");
   return answer === keep || !isDefault();
 }
 

@@ -5,20 +5,15 @@ import { mergeMissingAnchors, withAnchorsFields } from "#reading/notes/anchors-f
 import { withFileId } from "#reading/notes/front-matter";
 import { parseNotesFile } from "#reading/notes/notes-file";
 import type { NoteFiles } from "../library/note-locations";
-import { readWhenStable, retryWhileInUse } from "../platform/atomic-write";
-import { sharedFileAt, unlessMissing } from "../platform/editor-file";
+import { patiently, readSavedText, unlessMissing } from "../platform/editor-file";
 import type { FileCache } from "../platform/file-cache";
 import { baseName, exists, isSymbolicLink, statIfExists } from "../platform/files";
-import { writeFile, writeWhole } from "../platform/group-gate";
+import { writeWhole } from "../platform/group-gate";
 import { randomId } from "../platform/random-id";
 import { errorWithRemedy } from "#base/save-error";
 
 const isSame = (one: vscode.Uri, other: vscode.Uri): boolean => String(one) === String(other);
-const patiently = <T>(file: vscode.Uri, step: () => Promise<T>): Promise<T> =>
-  retryWhileInUse(sharedFileAt(file), step);
-const read = (file: vscode.Uri): Promise<string> => patiently(file, () => readWhenStable(sharedFileAt(file)));
-const remove = (file: vscode.Uri): Promise<void> =>
-  patiently(file, () => unlessMissing(vscode.workspace.fs.delete(file)));
+const remove = (file: vscode.Uri): Promise<void> => patiently(() => unlessMissing(vscode.workspace.fs.delete(file)));
 
 /**
  * Moves a pair of files, and assigns them to the session that `id` names. Either file may keep its place. Rejects
@@ -28,19 +23,19 @@ export async function moveNoteFiles(files: FileCache, from: NoteFiles, to: NoteF
   const movesMarkdown = !isSame(from.markdown, to.markdown);
   const movesAnchors = !isSame(from.anchors, to.anchors);
   const writeAnchors = async (): Promise<void> => {
-    const anchors = await read(from.anchors);
+    const anchors = await readSavedText(from.anchors);
     if (anchors !== "")
       await files.change(to.anchors, (text) => withAnchorsFields(mergeMissingAnchors(anchors, text), { id }));
   };
-  if (movesMarkdown && (await read(to.markdown)) !== "")
+  if (movesMarkdown && (await readSavedText(to.markdown)) !== "")
     throw errorWithRemedy(vscode.l10n.t("“{0}” already exists.", baseName(to.markdown)));
-  const createsAnchors = movesAnchors && (await read(to.anchors)) === "";
+  const createsAnchors = movesAnchors && (await readSavedText(to.anchors)) === "";
   if (movesAnchors) await writeAnchors();
   try {
     if (movesMarkdown) await moveFile(files, from.markdown, to.markdown);
   } catch (error) {
     // Anchors without their Markdown would be reported as a missing file.
-    if (createsAnchors && (await read(to.markdown)) === "") await remove(to.anchors);
+    if (createsAnchors && (await readSavedText(to.markdown)) === "") await remove(to.anchors);
     await files.update(to.anchors);
     throw error;
   }
@@ -54,12 +49,12 @@ export async function moveNoteFiles(files: FileCache, from: NoteFiles, to: NoteF
 /** Moves one file, and replaces only an empty one. Does nothing if the file no longer exists. */
 export async function moveFile(files: FileCache, from: vscode.Uri, to: vscode.Uri): Promise<void> {
   const overwrite = (await statIfExists(to))?.size === 0;
-  await patiently(from, () => unlessMissing(vscode.workspace.fs.rename(from, to, { overwrite })));
+  await patiently(() => unlessMissing(vscode.workspace.fs.rename(from, to, { overwrite })));
   await Promise.all([files.update(from), files.update(to)]);
 }
 
 const copyWhole = async (from: vscode.Uri, to: vscode.Uri): Promise<void> =>
-  writeWhole(to, await patiently(from, async () => vscode.workspace.fs.readFile(from)));
+  writeWhole(to, await patiently(async () => vscode.workspace.fs.readFile(from)));
 
 /** Copies before it deletes, because the two folders may be on different disks. */
 export async function movePicture(from: vscode.Uri, to: vscode.Uri): Promise<void> {
@@ -90,7 +85,7 @@ export async function removeIfCopied(picture: vscode.Uri, copy: vscode.Uri): Pro
 export async function isOneFolder(one: vscode.Uri, other: vscode.Uri): Promise<boolean> {
   if (!(await exists(other))) return false;
   const name = `.${randomId(8)}.tmp`;
-  await writeFile(vscode.Uri.joinPath(other, name), "");
+  await writeWhole(vscode.Uri.joinPath(other, name), "");
   try {
     return (await unlessMissing(vscode.workspace.fs.stat(vscode.Uri.joinPath(one, name)))) !== undefined;
   } finally {

@@ -15,8 +15,7 @@ import { reusingLast } from "#reading/notes/reuse-last";
 import { ignoring } from "#programs/wire/failures";
 import { settingFor } from "../library/note-folders";
 import type { NoteFiles } from "../library/note-locations";
-import { assertUtf8 } from "../platform/atomic-write";
-import { sharedFileAt } from "../platform/editor-file";
+import { assertUtf8 } from "../platform/editor-file";
 import type { FileCache } from "../platform/file-cache";
 import { passGate, passGuards } from "../platform/group-gate";
 import { describeSaveError } from "#base/save-error";
@@ -82,7 +81,7 @@ export class PairWriter implements vscode.Disposable {
   write(place: NotePlace, edit: PairEdit, detailsOf: DetailsLookup): Promise<void> {
     const { files } = place;
     return this.guard(files.markdown, async () => {
-      await assertUtf8(sharedFileAt(files.markdown));
+      await assertUtf8(files.markdown);
       await this.#adoptCopiedAnchors(place);
       const write = await this.#writeAnchors(place, edit, detailsOf);
       try {

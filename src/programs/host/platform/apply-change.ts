@@ -1,7 +1,9 @@
 // Changes a text file that another window or an editor may be changing too. A change is an idempotent function of the
 // text. It is applied to the current content, and retried until the file reflects it.
-import { readWhenStable, replaceIfUnchanged, retryWhileInUse, type SharedFile, whileLocked } from "./atomic-write";
 import { errorWithRemedy } from "#base/save-error";
+import { tryChange } from "#programs/writer/change-files";
+import { type Disk, perform, runAsync } from "#programs/writer/disk";
+import { whileLocked } from "#programs/writer/temp-files";
 
 /** Maps a file's text to its new text. Receives an empty string if the file does not exist. */
 export type Change = (text: string) => string | Promise<string>;
@@ -14,7 +16,11 @@ export interface OpenDocument {
   save(): Promise<boolean>;
 }
 
-export interface ChangeTarget extends SharedFile {
+export interface ChangeTarget {
+  readonly disk: Disk;
+  readonly path: string;
+  /** Ignores unsaved edits. Empty if the file does not exist. */
+  read(): Promise<string>;
   dirtyDocument(): OpenDocument | undefined;
   /** The file's document if it is on screen, where the user may start typing at any moment. */
   visibleDocument(): OpenDocument | undefined;
@@ -31,26 +37,23 @@ const refusalsMax = 5;
 /** How long to wait before verifying a write, so as to detect writers that ignore the lock. */
 const settleMs = 50;
 
-export function applyChange(file: ChangeTarget, change: Change): Promise<void> {
-  return retryWhileInUse(file, () => changeUntilApplied(file, change));
-}
-
-async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<void> {
+export async function applyChange(file: ChangeTarget, change: Change): Promise<void> {
+  const { disk, path } = file;
   let written: string | undefined;
   let refusals = 0;
   let refused: string | undefined;
   let flushed: string | undefined;
   for (let attempt = 0; attempt < attemptsMax; attempt++) {
     // After a write, this read verifies it and reports the new content.
-    const before = file.dirtyDocument() ? undefined : await readWhenStable(file);
+    const before = file.dirtyDocument() ? undefined : await file.read();
     if (before !== undefined) file.onRead(before);
     if (before !== undefined && before === written) return;
     const visible = file.visibleDocument();
     // An editor that has not caught up with the disk could not save.
     const document = file.dirtyDocument() ?? (visible?.text() === before ? visible : undefined);
     if (document) {
-      const outcome = await whileLocked(file, before, () => changeDocument(file, document, change));
-      if (outcome === undefined) await file.sleep(backoffMs() * (attempt + 1));
+      const outcome = await changeDocument(file, document, change, before);
+      if (outcome === undefined) await disk.sleep(backoffMs() * (attempt + 1));
       if (outcome === undefined || outcome === "outdated") continue;
       if (outcome !== "refused") {
         if (await isOnDisk(file, document, outcome.saved)) return file.onRead(document.text());
@@ -62,7 +65,7 @@ async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<v
         throw errorWithRemedy(
           "The file has unsaved edits that could not be saved. Save it in its editor, then try again.",
         );
-      await file.sleep(settleMs * refusals);
+      await disk.sleep(settleMs * refusals);
       continue;
     }
     if (before === undefined) continue;
@@ -75,12 +78,12 @@ async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<v
     }
     const after = await change(before);
     if (after === before) return;
-    const isReplaced = await replaceIfUnchanged(file, before, after);
+    const isReplaced = (await runAsync(tryChange(disk, [{ path, before, after }]))) === undefined;
     // Without jitter, two windows with conflicting changes would keep undoing each other's writes.
     const jitterMs = written === undefined ? 0 : backoffMs() * 4;
     written = isReplaced ? after : undefined;
     // Randomised backoff, which grows until it outlasts a slow writer.
-    await file.sleep(isReplaced ? settleMs + jitterMs : backoffMs() * (attempt + 1));
+    await disk.sleep(isReplaced ? settleMs + jitterMs : backoffMs() * (attempt + 1));
   }
   throw errorWithRemedy("Another program keeps changing this file. Close that program, then try again.");
 }
@@ -88,7 +91,7 @@ async function changeUntilApplied(file: ChangeTarget, change: Change): Promise<v
 /** Verifies an editor's save. Later typing or a formatter may have changed the `saved` text. */
 async function isOnDisk(file: ChangeTarget, document: OpenDocument, saved: string): Promise<boolean> {
   if (file.dirtyDocument()) return true;
-  const text = await readWhenStable(file);
+  const text = await file.read();
   return text === saved || text === document.text();
 }
 
@@ -96,18 +99,32 @@ const backoffMs = (): number => (crypto.getRandomValues(new Uint8Array(1))[0] ??
 
 /**
  * Replacing a file under unsaved edits, or just before the first of them, would cause a save conflict. The change is
- * therefore made in the editor, and saved with those edits.
+ * therefore made in the editor, and saved with those edits. Returns undefined if another writer holds the lock, or if
+ * `onDisk` is given and the file no longer contains it.
  */
 async function changeDocument(
   file: ChangeTarget,
   document: OpenDocument,
   change: Change,
-): Promise<{ readonly saved: string } | "outdated" | "refused"> {
+  onDisk: string | undefined,
+): Promise<Outcome | undefined> {
+  const { disk, path } = file;
   const before = document.text();
   const after = await change(before);
-  if (document.text() !== before) return "outdated";
-  if (after !== before && !(await document.replace(after))) return document.text() === before ? "refused" : "outdated";
-  const saved = document.text();
-  // A save that a keystroke overtakes reports a failure, although it has written the text.
-  return (await document.save()) || (await readWhenStable(file)) === saved ? { saved } : "refused";
+  const save = async (): Promise<Outcome | undefined> => {
+    if (onDisk !== undefined && (await file.read()) !== onDisk) return undefined;
+    if (document.text() !== before) return "outdated";
+    if (after !== before && !(await document.replace(after)))
+      return document.text() === before ? "refused" : "outdated";
+    const saved = document.text();
+    // A save that a keystroke overtakes reports a failure, although it has written the text.
+    return (await document.save()) || (await file.read()) === saved ? { saved } : "refused";
+  };
+  // A temp file would recreate the folder of a missing file, which the editor may yet refuse to do.
+  if ((await runAsync(perform(disk, () => disk.stat(path)))) === undefined) return save();
+  // The editor saves in place, and does not notice a short write, so the disk must have room for the text.
+  const size = new TextEncoder().encode(`\uFEFF${after}`).length;
+  return (await runAsync(whileLocked(disk, await disk.resolve(path), { size }, () => perform(disk, save))))?.result;
 }
+
+type Outcome = { readonly saved: string } | "outdated" | "refused";

@@ -4,8 +4,7 @@ import * as vscode from "vscode";
 import { addToGroup, getOrInsert } from "#base/maps";
 import { Queue } from "#programs/wire/queue";
 import type { Change } from "./apply-change";
-import { targetOfTemp, readWhenStable } from "./atomic-write";
-import { sharedFileAt } from "./editor-file";
+import { readSavedText } from "./editor-file";
 import { baseName, parentOf } from "./files";
 import { findDirtyDocument, SharedTextFiles } from "./shared-text-file";
 import type { FolderWatch } from "./watch-file";
@@ -139,7 +138,7 @@ export class FileCache implements vscode.Disposable {
     if (file.text !== undefined) return file.text;
     const folder = this.#folderAt(parentOf(file.uri));
     await folder.listed;
-    // Most sessions have no notes, and proving that a file is missing takes three requests.
+    // Most sessions have no notes, so the listing saves a request for each.
     if (!mayExist(folder, baseName(file.uri))) return (file.text ??= "");
     await file.queue.run(async () => void (file.text ?? (await this.#read(file, "first"))));
     return file.text ?? "";
@@ -156,7 +155,7 @@ export class FileCache implements vscode.Disposable {
   async #read(file: CachedFile, occasion: "first" | "again"): Promise<void> {
     try {
       const stamp = await stampOf(file.uri);
-      const text = await readWhenStable(sharedFileAt(file.uri));
+      const text = await readSavedText(file.uri);
       if (occasion === "first") file.text = text;
       this.#store(file, text, stamp);
     } catch (error) {
@@ -206,7 +205,6 @@ const stampOf = async (uri: vscode.Uri): Promise<string> =>
     () => "",
   );
 
-/** A file counts as listed while only its temp file exists, because reading it then adopts the temp file. */
 async function listFamilies(folder: vscode.Uri): Promise<Map<string, string[]> | undefined> {
   const entries = await vscode.workspace.fs
     .readDirectory(folder)
@@ -215,7 +213,6 @@ async function listFamilies(folder: vscode.Uri): Promise<Map<string, string[]> |
     );
   if (!entries) return undefined;
   const families = new Map<string, string[]>();
-  for (const name of new Set(entries.map(([each]) => targetOfTemp(each) ?? each)))
-    if (isCached(name)) addToGroup(families, familyOf(name), name);
+  for (const [name] of entries) if (isCached(name)) addToGroup(families, familyOf(name), name);
   return families;
 }

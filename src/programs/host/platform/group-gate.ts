@@ -4,8 +4,7 @@ import * as vscode from "vscode";
 import { errorWithRemedy } from "#base/save-error";
 import { findFrontMatter } from "#reading/markdown/front-matter";
 import { hasPrivateTag, newPrivateLineTest } from "#reading/publishing/privacy";
-import { replaceWhole } from "./atomic-write";
-import { sharedFileAt } from "./editor-file";
+import { writeUngated } from "./editor-file";
 import { isSameFolder, listFolder, userHome } from "./files";
 import { ignoreMembersOnly } from "./ignore-rule";
 
@@ -80,17 +79,15 @@ export async function hasSessions(folder: vscode.Uri): Promise<boolean> {
   return (await Promise.all(seasons)).flat().some((name) => /\.md$/i.test(name));
 }
 
-const toBytes = (content: Outgoing["content"]): Uint8Array =>
-  typeof content === "string" ? new TextEncoder().encode(content) : content;
-
-/** Writes in place, so a failure may truncate the file. Suits only a marker, a cache or a file that can be redone. */
-export async function writeFile(uri: vscode.Uri, content: Outgoing["content"]): Promise<void> {
+/**
+ * Creates or replaces a file atomically. A link at its path is replaced too, unless `keepsLinks` is set. For a file
+ * that other windows may be changing, use `SharedTextFiles`.
+ */
+export async function writeWhole(
+  uri: vscode.Uri,
+  content: Outgoing["content"],
+  { keepsLinks = false } = {},
+): Promise<void> {
   await passGate(uri, { content });
-  await vscode.workspace.fs.writeFile(uri, toBytes(content));
-}
-
-/** Creates or replaces a file atomically. For one that other windows may be changing too, use `SharedTextFiles`. */
-export async function writeWhole(uri: vscode.Uri, content: Outgoing["content"]): Promise<void> {
-  await passGate(uri, { content });
-  await replaceWhole(sharedFileAt(uri), toBytes(content));
+  await writeUngated(uri, content, keepsLinks);
 }

@@ -1,6 +1,7 @@
 // Makes Git ignore a members-only folder before the extension writes into it. See site/write/ignore-rule.ts.
 import * as vscode from "vscode";
 import { ignoreFile, membersOnlyFolder } from "#reading/publishing/audience";
+import { writeUngated } from "./editor-file";
 import { exists, statIfExists } from "./files";
 import { lazy } from "./lazy";
 
@@ -14,6 +15,5 @@ export async function ignoreMembersOnly(file: vscode.Uri): Promise<void> {
   if (file.scheme === "file" && !(await exists(vscode.Uri.joinPath(parent, membersOnlyFolder))))
     (await lazy.membersOnly?.())?.prepareRepository(parent.fsPath);
   const own = vscode.Uri.joinPath(parent, ignoreFile.name);
-  if (!(await statIfExists(own))?.size)
-    await vscode.workspace.fs.writeFile(own, new TextEncoder().encode(ignoreFile.text));
+  if (!(await statIfExists(own))?.size) await writeUngated(own, ignoreFile.text);
 }

@@ -3,7 +3,7 @@
 import type { startProgram } from "../node/real-programs/start-program";
 import type * as Publishing from "#programs/site/publishing";
 import type * as MembersOnly from "#programs/site/members-only-folder";
-import type * as Disk from "../node/disk/rename-over";
+import type * as Disk from "#programs/writer/node/node-disk";
 import type * as Network from "../node/network/guarded-fetch";
 import type * as Watching from "../node/watching/watch-subfolders";
 
@@ -25,7 +25,7 @@ export const lazy = {
   /** Undefined in a web extension host, which has no file system. */
   membersOnly: (() => import("#programs/site/members-only-folder")) as (() => Promise<typeof MembersOnly>) | undefined,
   /** Undefined in a web extension host, which has no file system. */
-  disk: (() => import("../node/disk/rename-over")) as (() => Promise<typeof Disk>) | undefined,
+  disk: (() => import("#programs/writer/node/node-disk")) as (() => Promise<typeof Disk>) | undefined,
   /** Undefined in a web extension host, which has no file system. */
   watching: (() => import("../node/watching/watch-subfolders")) as (() => Promise<typeof Watching>) | undefined,
   /** Undefined in a web extension host, which has no sockets. */

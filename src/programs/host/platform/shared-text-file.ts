@@ -3,8 +3,7 @@ import * as vscode from "vscode";
 import { textEdits } from "#reading/text-edits";
 import { KeyedQueue } from "#programs/wire/queue";
 import { applyChange, type Change, type ChangeTarget, type OpenDocument } from "./apply-change";
-import { readWhenStable } from "./atomic-write";
-import { sharedFileAt } from "./editor-file";
+import { locate, readSavedText } from "./editor-file";
 import { passGate } from "./group-gate";
 
 type ReadListener = (uri: vscode.Uri, text: string) => void;
@@ -22,7 +21,7 @@ export class SharedTextFiles {
   async read(uri: vscode.Uri): Promise<string> {
     const document = findDirtyDocument(uri);
     if (document) return document.text();
-    const text = await readWhenStable(sharedFileAt(uri));
+    const text = await readSavedText(uri);
     this.#onRead(uri, text);
     return text;
   }
@@ -37,13 +36,13 @@ export class SharedTextFiles {
       await passGate(uri, { content, known: `${before}\n${known}` });
       return content;
     };
-    const file: ChangeTarget = {
-      ...sharedFileAt(uri),
+    const file: Omit<ChangeTarget, "disk" | "path"> = {
+      read: () => readSavedText(uri),
       dirtyDocument: () => findDirtyDocument(uri),
       visibleDocument: () => adapt(visibleEditorOf(uri)?.document),
       onRead: (text) => this.#onRead(uri, text),
     };
-    return this.#queue.run(uri.toString(), () => applyChange(file, gated));
+    return this.#queue.run(uri.toString(), async () => applyChange({ ...(await locate(uri)), ...file }, gated));
   }
 }
 

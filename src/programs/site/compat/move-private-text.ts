@@ -35,7 +35,7 @@ import { createLabRegistry, shippedLabs } from "../read/read-labs";
 import { readSeasonFolder, type SeasonFolder } from "../read/read-season-folder";
 import { publishesMinutesOf } from "../check/season-doubts";
 import { isInSessions } from "../read/season-layout";
-import { editFiles, explainingFailure } from "../write/write-files";
+import { editFiles, explainingFailure, finishInterruptedChange } from "../write/write-files";
 import { callTest } from "./calls";
 import { isMinutesTitle } from "#reading/publishing/minutes-title";
 import { oldPublicText, type OldRules, withoutOldMinutes } from "./old-filter";
@@ -270,6 +270,7 @@ export async function withBorrowedGuides(folders: readonly string[]): Promise<re
 
 /** Throws, and changes nothing, if any of the files has been edited since the move. */
 export function undoMove(folder: string): void {
+  finishInterruptedChange(folder);
   const changes = parseJson(readTextSync(join(folder, recordFile)) ?? "") as readonly Change[] | undefined;
   if (!Array.isArray(changes)) throw new Error(`${folder} has no move to undo.`);
   const isOurs = ({ name }: Change): boolean =>

@@ -22,6 +22,7 @@ import {
 } from "#reading/typesetting";
 import { locationsOf } from "#reading/publishing/calls";
 import { listFolder, readText, readTexts } from "../files";
+import { finishInterruptedChange } from "../write/write-files";
 import { isInSessions } from "./season-layout";
 import { detailsFile, ignoredFolders } from "#reading/publishing/audience";
 import { damagedDetails, parseDetails } from "#reading/season/members-only";
@@ -96,6 +97,7 @@ export async function readSeasonFolder(
   labs: LabRegistry,
   preparsed?: PreparsedLookup,
 ): Promise<SeasonFolder> {
+  finishInterruptedChange(folder);
   let lacksLab = false;
   const registry: LabRegistry = {
     ...labs,

@@ -1,19 +1,10 @@
 // Writes a website to its folder. A manifest records the files that were written, so that a later run removes stale
 // ones and never anything else.
-import { existsSync, readdirSync, rmdirSync } from "node:fs";
-import { lstat, readFile } from "node:fs/promises";
-import { dirname, join } from "node:path";
-import { ignoring } from "#programs/wire/failures";
-import { isInsideFolder, listFolder, readText } from "../files";
-import {
-  createFolder,
-  explainingFailure,
-  isTempFile,
-  removeTempFiles,
-  removeFile,
-  replaceFiles,
-  takeTurn,
-} from "./write-files";
+import { existsSync, lstatSync, readdirSync, readFileSync, realpathSync, rmdirSync } from "node:fs";
+import { dirname, join, relative } from "node:path";
+import { isTempFile } from "#programs/writer/temp-files";
+import { leavesFolder, listFolder, readTextSync } from "../files";
+import { createFolder, explainingFailure, replaceFiles, takingTurns } from "./write-files";
 
 const manifestName = ".idsrg-site.json";
 
@@ -27,9 +18,12 @@ interface Manifest {
 }
 
 /** Describes what was last written to `out`. Returns undefined if it holds no website. */
-export async function readManifest(out: string): Promise<Manifest | undefined> {
+export const readManifest = async (out: string): Promise<Manifest | undefined> => manifestIn(out);
+
+function manifestIn(out: string): Manifest | undefined {
+  const text = readTextSync(join(out, manifestName)) ?? "";
   try {
-    const { files, texts } = JSON.parse((await readText(join(out, manifestName))) ?? "") as Record<string, unknown>;
+    const { files, texts } = JSON.parse(text) as Record<string, unknown>;
     // The manifest may have been committed and edited, so a path must not be able to leave the folder.
     const isSafe = (path: unknown): path is string =>
       typeof path === "string" && path.split(/[/\\]/).every((part) => !["", ".", "..", ".git"].includes(part));
@@ -56,57 +50,81 @@ export async function checkOutputFolder(out: string): Promise<void> {
 /** Returns the number of stale files that were removed. */
 export async function writeOutputFolder(out: string, files: SiteFiles, texts: Manifest["texts"]): Promise<number> {
   createFolder(out);
-  const endTurn = takeTurn(out);
-  try {
-    return await writeSite(out, files, texts);
-  } finally {
-    endTurn();
-  }
+  return takingTurns(out, () => writeSite(out, files, texts));
 }
 
-async function writeSite(out: string, files: SiteFiles, texts: Manifest["texts"]): Promise<number> {
+function writeSite(out: string, files: SiteFiles, texts: Manifest["texts"]): number {
   const contents = new Map([...files].map(([path, content]) => [decodeURIComponent(path), content]));
-  const stale = ((await readManifest(out))?.files ?? []).filter((path) => !contents.has(path));
-  await prepareFolder(out, out);
+  const paths = [...contents.keys()];
+  const old = manifestIn(out);
+  const stale = (old?.files ?? []).filter((path) => !contents.has(path));
+  const removable = stale.filter((path) => isInside(out, dirname(join(out, path))));
+  const all = [...paths, ...stale];
   // List both old and new files first, so that an interrupted run leaves nothing unaccounted for.
-  writeManifest(out, { files: [...contents.keys(), ...stale], texts: [] });
-  // Remove before writing, because a renamed file may differ only in case.
-  for (const path of stale) await remove(out, path);
-  for (const folder of new Set([...contents.keys()].map((path) => dirname(join(out, path)))))
-    await prepareFolder(out, folder);
-  const changed: [string, string | Uint8Array][] = [];
-  for (const [path, content] of contents)
-    if (!(await holds(join(out, path), content))) changed.push([join(out, path), content]);
-  replaceFiles(changed, { flush: false });
-  writeManifest(out, { files: [...contents.keys()], texts });
+  writeChanged([manifestFile(out, { files: all, texts: old?.texts ?? [] })]);
+  const obstacles = removable.filter(obstacleTest(out, paths));
+  remove(out, obstacles);
+  for (const folder of new Set(paths.map((path) => dirname(join(out, path))))) {
+    createFolder(folder);
+    if (!isInside(out, folder)) throw new Error(`${folder} is a link to a folder outside ${out}.`);
+  }
+  // Pages come after the files that they refer to, so that the site works wherever the run stops.
+  const ordered = [...contents].toSorted(([one], [other]) => Number(isPage(one)) - Number(isPage(other)));
+  writeChanged([
+    ...ordered.map(([path, content]) => [join(out, path), content] as const),
+    manifestFile(out, { files: all, texts }),
+  ]);
+  remove(
+    out,
+    removable.filter((path) => !obstacles.includes(path)),
+  );
+  writeChanged([manifestFile(out, { files: paths, texts })]);
   return stale.length;
 }
 
-const writeManifest = (out: string, { files, texts }: Manifest): void =>
-  replaceFiles([[join(out, manifestName), `${JSON.stringify({ files: files.toSorted(), texts }, undefined, 1)}\n`]]);
+const isPage = (path: string): boolean => path.endsWith(".html");
 
-async function prepareFolder(out: string, folder: string): Promise<void> {
-  createFolder(folder);
-  if (!(await isInsideFolder(out, folder))) throw new Error(`${folder} is a link to a folder outside ${out}.`);
-  removeTempFiles(folder);
+const manifestFile = (out: string, { files, texts }: Manifest): readonly [string, string] => [
+  join(out, manifestName),
+  `${JSON.stringify({ files: files.toSorted(), texts }, undefined, 1)}\n`,
+];
+
+/** A folder that does not exist cannot be a link that leads elsewhere. */
+const isInside = (out: string, folder: string): boolean =>
+  !existsSync(folder) || !leavesFolder(relative(realpathSync(out), realpathSync(folder)));
+
+/**
+ * Finds the stale files that cannot wait until the end: those that swap places with a folder, and those whose name
+ * differs only in case from a new file's, on a disk that ignores case.
+ */
+function obstacleTest(out: string, paths: readonly string[]): (stale: string) => boolean {
+  const fold = (path: string): string => path.normalize().toLowerCase();
+  const folded = paths.map((path) => [fold(path), path] as const);
+  return (stale) => {
+    const own = fold(stale);
+    return folded.some(([each, path]) =>
+      each === own ? existsSync(join(out, path)) : each.startsWith(`${own}/`) || own.startsWith(`${each}/`),
+    );
+  };
 }
 
 /** An unchanged file is not written, because a sync program would upload it again. */
-async function holds(file: string, content: string | Uint8Array): Promise<boolean> {
-  const isFile = (await lstat(file).catch(ignoring("the file may not exist")))?.isFile() === true;
-  return isFile && (await readFile(file)).equals(Buffer.from(content));
+function writeChanged(files: readonly (readonly [string, string | Uint8Array])[]): void {
+  const holds = (file: string, content: string | Uint8Array): boolean =>
+    lstatSync(file, { throwIfNoEntry: false })?.isFile() === true && readFileSync(file).equals(Buffer.from(content));
+  replaceFiles(files.filter(([file, content]) => !explainingFailure(file, () => holds(file, content))));
 }
 
-/** Removes a file, and the folders that this leaves empty. */
-async function remove(out: string, path: string): Promise<void> {
-  const file = join(out, path);
-  if (!(await isInsideFolder(out, dirname(file)))) return;
-  removeTempFiles(dirname(file));
-  explainingFailure(file, () => {
-    removeFile(file);
-    for (let folder = dirname(path); folder !== "."; folder = dirname(folder)) {
-      if (readdirSync(join(out, folder)).length > 0) return;
-      rmdirSync(join(out, folder));
-    }
-  });
+/** Removes files, and the folders that this leaves empty. */
+function remove(out: string, paths: readonly string[]): void {
+  for (const path of paths) {
+    replaceFiles([[join(out, path), undefined]]);
+    explainingFailure(join(out, path), () => {
+      for (let folder = dirname(path); folder !== "."; folder = dirname(folder)) {
+        if (!existsSync(join(out, folder))) continue;
+        if (readdirSync(join(out, folder)).length > 0) return;
+        rmdirSync(join(out, folder));
+      }
+    });
+  }
 }

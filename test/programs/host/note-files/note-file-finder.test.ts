@@ -209,11 +209,11 @@ describe("the survey of a vault", () => {
     expect([at(".Mine.md"), at("Mine.txt")].map((file) => survey.covers(file))).toEqual([false, false]);
   });
 
-  it("finds a file of which a crash has left only the draft", async () => {
+  it("takes no temp file for a notes file", async () => {
     vi.setTimerTickMode("nextTimerAsync");
     const { survey, found } = start({ "../archive/.Mine.md.deadbeef.tmp": markdown(s1, "n-1") });
     await survey.search();
-    expect(await found()).toEqual(["spring/s1: ../archive/Mine.md"]);
+    expect(await found()).toEqual([]);
   });
 
   function slowDown(disk: MemoryDisk, name: string): void {

@@ -1,15 +1,15 @@
 // The lock that protects notes, in every interleaving of two windows, and its interaction with an open editor.
 import { describe, expect, it, onTestFinished, vi } from "vitest";
 import { applyChange, type OpenDocument } from "#programs/host/platform/apply-change";
-import {
-  readWhenStable,
-  replaceIfUnchanged,
-  replaceWhole,
-  type SharedFile,
-  withTempFilesAdopted,
-} from "#programs/host/platform/atomic-write";
 import { describeSaveError } from "#base/save-error";
-import { allEndings, type Scenario } from "../fixtures/interleavings";
+import { changeFiles, tryChange } from "#programs/writer/change-files";
+import { type Disk, nameOf, runAsync } from "#programs/writer/disk";
+import { allEndings, type Scenario, type SharedFile } from "../fixtures/interleavings";
+
+const replaceIfUnchanged = async ({ disk, path }: SharedFile, before: string, after: string): Promise<boolean> =>
+  (await runAsync(tryChange(disk, [{ path, before, after }]))) === undefined;
+const replaceWhole = ({ disk, path }: SharedFile, after: Uint8Array): Promise<void> =>
+  runAsync(changeFiles(disk, [{ path, after }]));
 
 const append =
   (note: string, document?: OpenDocument) =>
@@ -34,7 +34,7 @@ describe.each([
   ["without one", true],
 ])("in every interleaving, %s", (_system, writesInPlace) => {
   it("another program always finds the file", async () => {
-    const look = (file: SharedFile) => file.folder.stat(file.name).then(Boolean);
+    const look = async (file: SharedFile) => Boolean(await file.disk.stat(file.path));
     const whole = (file: SharedFile) => replaceWhole(file, Buffer.from("OA"));
     for (const write of [append("A"), whole])
       expect(await outcomes({ writesInPlace, files: old, windows: [write, look] })).toEqual(["OA  true"]);
@@ -56,22 +56,12 @@ describe.each([
     expect(await outcomes({ writesInPlace, files, windows: [append("A"), append("B")] })).toEqual(expected);
   });
 
-  it("listing a folder restores a file whose writer stopped between deleting it and renaming its draft", async () => {
-    const list = async (file: SharedFile): Promise<unknown> => {
-      const names = await withTempFilesAdopted(await file.folder.list(), (name) => ({ ...file, name }));
-      return [names.includes(file.name), await file.folder.list()];
-    };
-    expect(await outcomes({ writesInPlace, files: { ".notes.md.x.tmp": ["OA", 0] }, windows: [list] })).toEqual([
-      "OA true,notes.md",
-    ]);
-  });
-
   it("a reader never finds the file empty, however often it is replaced", async () => {
     const twice = async (file: SharedFile): Promise<void> => {
       await replaceIfUnchanged(file, "O", "OA");
       await replaceIfUnchanged(file, "OA", "OAB");
     };
-    expect(await outcomes({ writesInPlace, files: old, windows: [twice, readWhenStable] })).toEqual([
+    expect(await outcomes({ writesInPlace, files: old, windows: [twice, (file) => file.read()] })).toEqual([
       "OAB  O",
       "OAB  OA",
       "OAB  OAB",
@@ -79,7 +69,7 @@ describe.each([
   });
 
   it("a crash loses no saved note and blocks no other window, even beside the draft of an earlier crash", async () => {
-    const files = { ...old, ".notes.md.0-0.tmp": ["stale", 0] } as const;
+    const files = { ...old, ".notes.md.k3x7a2bc.tmp": ["stale", 0] } as const;
     const crashing = (file: SharedFile) => replaceIfUnchanged(file, "O", "OA").then(() => {});
     const endings = await allEndings({ writesInPlace, files, windows: [crashing, append("B")], mayCrash: true });
     expect(new Set(endings.map((ending) => ending.files["notes.md"]))).toEqual(new Set(["OB", "OAB"]));
@@ -90,30 +80,35 @@ it("two windows that write conflicting values at almost the same time both finis
   vi.useFakeTimers();
   onTestFinished(() => void vi.useRealTimers());
   const files = new Map<string, Uint8Array>();
-  const file: SharedFile = {
-    name: "progress.json",
+  const write = (path: string, bytes: Uint8Array): void => void files.set(path, bytes);
+  const disk: Disk = {
+    createFolder: () => {},
+    list: () => [...files.keys()].map(nameOf),
+    read: (path) => files.get(path),
+    stat: (path) => files.get(path) && { mtime: Date.now(), size: files.get(path)!.length },
+    resolve: (path) => path,
+    create: write,
+    overwrite: write,
+    flush: () => {},
+    rename: (from, to) => files.set(to, files.get(from)!).delete(from),
+    canRenameOver: true,
+    remove: (path) => void files.delete(path),
+    removeFolder: () => {},
     sleep: (ms) => new Promise((resume) => void setTimeout(resume, ms)),
     uniqueId: () => crypto.randomUUID(),
-    folder: {
-      create: () => Promise.resolve(),
-      list: () => Promise.resolve([...files.keys()]),
-      read: (name) => Promise.resolve(files.get(name)),
-      stat: (name) => Promise.resolve(files.has(name) ? { mtime: Date.now(), isLink: false } : undefined),
-      write: (name, bytes) => Promise.resolve(void files.set(name, bytes)),
-      rename: () => Promise.resolve(false),
-      renameOver: (from, to) => Promise.resolve(files.set(to, files.get(from)!).delete(from)),
-      discard: (name) => Promise.resolve(void files.delete(name)),
-    },
+    hasEnded: () => false,
   };
+  const path = "/progress.json";
+  const file: SharedFile = { disk, path, read: async () => new TextDecoder().decode(files.get(path)) };
   const set = async (value: string, afterMs: number): Promise<string> => {
-    await file.sleep(afterMs);
+    await disk.sleep(afterMs);
     const target = { ...file, dirtyDocument: () => undefined, visibleDocument: () => undefined, onRead: () => {} };
     return applyChange(target, () => value).then(() => "saved", String);
   };
   const results = Promise.all([set("page 3", 0), set("page 9", 20)]);
   await vi.runAllTimersAsync();
   expect(await results).toEqual(["saved", "saved"]);
-  expect(await readWhenStable(file)).toMatch(/^page [39]$/);
+  expect(await file.read()).toMatch(/^page [39]$/);
 });
 
 describe.each([
@@ -124,11 +119,11 @@ describe.each([
   async function addTwoNotes(code: string, times: number) {
     const window = async (file: SharedFile): Promise<string> => {
       let left = times;
-      const renameOver = async (from: string, to: string): Promise<boolean> => {
-        if (left-- <= 0) return file.folder.renameOver!(from, to);
+      const rename = async (from: string, to: string): Promise<boolean> => {
+        if (left-- <= 0) return file.disk.rename(from, to);
         throw Object.assign(new Error(`${code}: rename`), { code, syscall: "rename" });
       };
-      const message = await write({ ...file, folder: { ...file.folder, renameOver } }).then(
+      const message = await write({ ...file, disk: { ...file.disk, rename } }).then(
         () => "saved",
         (error: unknown) => describeSaveError(error, "notes.md", "note"),
       );
@@ -161,7 +156,7 @@ describe("a file that is on screen", () => {
         replace: async (after) => (text = after) !== "",
         save: async () => {
           if (text === saved) return true;
-          await file.folder.write(file.name, Buffer.from((saved = text)));
+          await file.disk.overwrite(file.path, Buffer.from((saved = text)));
           await afterSave?.(file);
           return true;
         },
@@ -184,7 +179,7 @@ describe("a file that is on screen", () => {
   });
 
   it("gets its note again if a program that ignores the lock overwrites the save", async () => {
-    const overwrite = (file: SharedFile) => file.folder.write(file.name, Buffer.from("OB"));
+    const overwrite = async (file: SharedFile) => file.disk.overwrite(file.path, Buffer.from("OB"));
     expect(await outcomes({ files: old, windows: [appendOnScreen("O", overwrite)] })).toEqual(["OBA OA"]);
   });
 });
@@ -245,17 +240,12 @@ it("a note that an open editor rejects is not reported as saved", async () => {
   await expect(allEndings({ files: {}, windows: [append("A", document)] })).rejects.toThrow("unsaved edits");
 });
 
-it("a linked file that a failed write has cut short gets its text back", async () => {
+it("without an atomic rename, a file that a failed write has cut short gets its text back", async () => {
   const window = async (file: SharedFile): Promise<unknown> => {
-    const write: SharedFile["folder"]["write"] = async (name, bytes) => {
-      const isFull = name === file.name && bytes.length > 1;
-      await file.folder.write(name, isFull ? new Uint8Array() : bytes);
-      if (isFull) throw new Error("ENOSPC");
-    };
-    const folder = { ...file.folder, write, stat: async () => ({ mtime: 0, isLink: true }) };
-    return replaceIfUnchanged({ ...file, folder }, "O", "OA").catch(() => "refused");
+    const overwrite: Disk["overwrite"] = (path, bytes) => file.disk.overwrite(path, bytes.subarray(0, 1));
+    return replaceIfUnchanged({ ...file, disk: { ...file.disk, overwrite } }, "O", "AO").catch(() => "refused");
   };
-  expect(await outcomes({ files: old, windows: [window] })).toEqual(["O refused"]);
+  expect(await outcomes({ files: old, windows: [window], writesInPlace: true })).toEqual(["O refused"]);
 });
 
 it("a note is saved after more keystrokes than refusals are allowed", async () => {

@@ -58,7 +58,7 @@ it("makes as many file requests with 300 papers as with 30, and reads each file 
   expect(large.actions.save).toBeGreaterThan(0);
   expect(large.start.filter((request) => /^readFile .*paper-/.test(request))).toHaveLength(600);
   expect(large.start.length).toBeLessThan(10 * small.start.length);
-  expect(large.start.filter((request) => request.startsWith("write") && !request.includes("/homes/"))).toEqual([]);
+  expect(large.start.filter((request) => request.startsWith("write") && !request.includes("/homes"))).toEqual([]);
   expect(large.rereads).toEqual([]);
 });
 
@@ -94,10 +94,11 @@ it("follows files that are created, edited, respelt and deleted, and catches up 
   machine.close();
 });
 
-it("finds notes of which a crash left only the draft", async () => {
-  const machine = new Machine({ [`${home}/classics/.1-raft.md.a1b2.tmp`]: noteFile("Saved") });
+it("does not bring a deleted file back from a temp file", async () => {
+  const machine = new Machine({ [`${home}/classics/.1-raft.md.k3x9a1bc.tmp`]: noteFile("Saved") });
   const { notes, library } = await machine.open();
-  expect(await notes.index.notesOf((await library.session("classics/raft"))!)).toMatchObject([{ body: "Saved" }]);
+  expect(await notes.index.notesOf((await library.session("classics/raft"))!)).toEqual([]);
+  expect(machine.disk.paths).not.toContain(`${home}/classics/1-raft.md`);
   machine.close();
 });
 

@@ -4,7 +4,7 @@ import { join } from "node:path";
 import { beforeAll, describe, expect, it, vi } from "vitest";
 import type { TreeDataProvider } from "vscode";
 import { applyChanges } from "#programs/host/library/session-file";
-import { passGate, writeFile } from "#programs/host/platform/group-gate";
+import { passGate, writeWhole } from "#programs/host/platform/group-gate";
 import { SharedTextFiles } from "#programs/host/platform/shared-text-file";
 import { projectRoot } from "#test/editor/paths";
 import { visibleRows } from "#test/support/stand-in/large-library";
@@ -53,9 +53,8 @@ describe("the code", () => {
     const reasons = {
       "host/commands/authoring/add-to-session.ts": "inserts a placeholder into an editor, and saves nothing",
       "host/commands/private-text.ts": "inserts privacy marks into an editor, and saves nothing",
-      "host/notes/drafts-file.ts": "renames a draft within the personal store",
+      "host/library/session-file.ts": "passes the gate before it changes several files together",
       "host/notes/move-files.ts": "renames notes within one kind of folder, or a located file that has passed the gate",
-      "host/panels/planner/planned-pdfs.ts": "copies the PDFs that the organiser has added to the plan",
       "host/platform/editor-file.ts": "performs the writes of SharedTextFiles and writeWhole",
       "host/platform/group-gate.ts": "is the gate",
       "host/platform/ignore-rule.ts": "a fixed rule for Git, which the gate itself writes",
@@ -63,13 +62,13 @@ describe("the code", () => {
       "host/platform/shared-text-file.ts": "passes the gate before each change",
     };
     const write =
-      /\bfs\s*\.(?:writeFile|copy|rename)\b|workspace\s*\.(?:fs\b(?!\s*\.)|applyEdit|saveAs)|\}\s*=\s*vscode\.workspace;|\.edit\(/;
+      /\bfs\s*\.(?:writeFile|copy|rename)\b|workspace\s*\.(?:fs\b(?!\s*\.)|applyEdit|saveAs)|\}\s*=\s*vscode\.workspace;|\.edit\(|\b(?:writeUngated|changeFiles)\(/;
     expect(filesMatching(write, "host"), "Use writeWhole, SharedTextFiles or saveExport.").toEqual(
       Object.keys(reasons),
     );
     expect(
       filesMatching(
-        /(?<!function )\b(?:applyChange|replaceIfUnchanged|replaceWhole)\(|folder\.write\(/,
+        /(?<!function )\b(?:applyChange|tryChange)\(|disk\.(?:create|overwrite)\(/,
         "host/library",
         "host/panels",
         "host/commands",
@@ -131,16 +130,14 @@ describe("the code", () => {
       [
         "compat/move-private-text",
         "check/doubts",
+        "read/read-season-folder",
         "write/ignore-rule",
         "write/output-folder",
         "write/record-audience",
         "write/repository",
         "write/workflow",
-        "write/write-files",
       ]
         .map((name) => `site/${name}.ts`)
-        // Renames the editor's drafts, which have passed the gate.
-        .concat("host/node/disk/rename-over.ts")
         .toSorted(),
     );
     expect(filesMatching(/await writeOutputFolder\(/, "site", "cli", "host")).toEqual(["site/publish.ts"]);
@@ -174,10 +171,10 @@ describe("the gate", () => {
       );
     const uri = uriOf(path);
     expect([
-      await isRefused(writeFile(uri, "Fine.\nSalary (#Private)")),
+      await isRefused(writeWhole(uri, "Fine.\nSalary (#Private)")),
       await isRefused(new SharedTextFiles().change(uri, () => "Salary #private")),
       await isRefused(passGate(uri, { content: new Uint8Array(1), isPersonal: true })),
-      await isRefused(writeFile(uri, "A #privateer.")),
+      await isRefused(writeWhole(uri, "A #privateer.")),
     ]).toEqual([isGuarded, isGuarded, isGuarded, false]);
   });
 
@@ -186,7 +183,7 @@ describe("the gate", () => {
       files: { "/reader/sessions/a/season.md": "", "/thesis/sessions/a/log.txt": "" },
     });
     await machine.open(folder);
-    await expect(writeFile(uriOf(`${folder}/a.md`), "#private")).resolves.toBeUndefined();
+    await expect(writeWhole(uriOf(`${folder}/a.md`), "#private")).resolves.toBeUndefined();
   });
 
   it("lets a file keep the tagged lines that its author wrote, and changes no file of a season if one is refused", async () => {

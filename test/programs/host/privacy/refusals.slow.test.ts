@@ -10,7 +10,7 @@ import { FileRepairs } from "#programs/host/notes/file-repairs";
 import { GatheredNotes } from "#programs/host/notes/gathered-notes";
 import { chooseHomeFolder } from "#programs/host/notes/home-folder";
 import { checkSource } from "#programs/host/panels/planner/import-files";
-import { writeFile } from "#programs/host/platform/group-gate";
+import { writeWhole } from "#programs/host/platform/group-gate";
 import { SharedTextFiles } from "#programs/host/platform/shared-text-file";
 import type { AddedNote, NoteBase } from "#reading/notes/note-change";
 import { home, uriOf, sharingAs } from "#test/support/stand-in/window";
@@ -114,7 +114,7 @@ describe("the group's folder takes no", () => {
   const text = "SECRET #private";
 
   it.each<[string, () => Promise<unknown>]>([
-    ["new file with a tag", () => writeFile(uri, text)],
+    ["new file with a tag", () => writeWhole(uri, text)],
     ["edit with a tag", () => new SharedTextFiles().change(uri, () => text)],
     [
       "part of a refused change",

@@ -62,7 +62,6 @@ function openPage(machine: Machine) {
     {
       readAll: () => folder.readAll(),
       write: (name, text) => turn().then(() => folder.write(name, text)),
-      rename: (from, to) => turn().then(() => folder.rename(from, to)),
       remove: (name) => turn().then(() => folder.remove(name)),
     },
     "workspace",

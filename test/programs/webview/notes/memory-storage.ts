@@ -45,13 +45,9 @@ export class MemoryFolder implements DraftFolder {
   async readAll(): Promise<readonly unknown[]> {
     return [...this.files].filter(([name]) => name.endsWith(".json")).map(([, text]) => parseJson(text));
   }
-  /** A full disk leaves a truncated file. */
   async write(name: string, text: string): Promise<void> {
-    this.files.set(name, text.slice(0, this.isFull ? 9 : undefined));
     if (this.isFull) throw new Error("The disk is full.");
-  }
-  async rename(from: string, to: string): Promise<boolean> {
-    return !this.files.has(to) && this.files.set(to, this.files.get(from)!).delete(from);
+    this.files.set(name, text);
   }
   async remove(name: string): Promise<void> {
     this.files.delete(name);

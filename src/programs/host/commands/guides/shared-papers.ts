@@ -9,7 +9,7 @@ import {
   sharedPapersFolder,
 } from "#programs/wire/shared-paper";
 import { listFolder, readText } from "../../platform/files";
-import { writeFile } from "../../platform/group-gate";
+import { writeWhole } from "../../platform/group-gate";
 
 export function requireSharedFolder(): vscode.Uri {
   const folder = typeof process === "undefined" ? undefined : sharedPapersFolder(process);
@@ -31,7 +31,7 @@ async function listSharedPapers(): Promise<readonly SharedPaper[]> {
 /** Returns the paper's id. */
 export async function sharePaper(record: SharedPaperRecord): Promise<string> {
   const id = sharedPaperId(record, await listSharedPapers());
-  await writeFile(uriOf(`${id}.json`), JSON.stringify(record));
+  await writeWhole(uriOf(`${id}.json`), JSON.stringify(record));
   return id;
 }
 

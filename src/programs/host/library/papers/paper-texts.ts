@@ -10,7 +10,7 @@ import { type PaperPages, paperPagesSchema } from "#programs/wire/paper-file";
 import { lazy } from "../../platform/lazy";
 import type { ReadingFile } from "./paper-files";
 import { fileVersion, readPdf } from "./read-files";
-import { writeFile } from "../../platform/group-gate";
+import { writeWhole } from "../../platform/group-gate";
 import { statIfExists, readText } from "../../platform/files";
 
 /** Extracts a PDF's text in a webview. Returns undefined, or rejects, if that webview has closed. */
@@ -80,7 +80,7 @@ export class PaperTexts {
       return false;
     }
     this.#index?.add(version, text.pages);
-    await writeFile(this.#cacheOf(file), JSON.stringify({ version, wasRead: true, ...text }));
+    await writeWhole(this.#cacheOf(file), JSON.stringify({ version, wasRead: true, ...text }));
     return true;
   }
 

@@ -5,7 +5,7 @@ import { attachmentOf, parsePdfPath, type Plan } from "#reading/planner/plan";
 import { claimUniqueName, slugify } from "#reading/slug";
 import { requirePdf } from "../../library/papers/read-files";
 import { baseName, exists, listFolder } from "../../platform/files";
-import { writeFile } from "../../platform/group-gate";
+import { writeWhole } from "../../platform/group-gate";
 
 const papersFolder = "papers";
 
@@ -28,7 +28,7 @@ export async function stagePdf(
   const names = (await Promise.all(folders.map((each) => listFolder(vscode.Uri.joinPath(each, papersFolder))))).flat();
   const taken = new Set(names.map((name) => name.toLowerCase().replace(/\.pdf$/, "")));
   const staged = `${papersFolder}/${claimUniqueName(slugify(baseName(pdf).replace(/\.pdf$/i, "")) || "paper", taken)}.pdf`;
-  await writeFile(vscode.Uri.joinPath(staging, staged), bytes);
+  await writeWhole(vscode.Uri.joinPath(staging, staged), bytes);
   return staged;
 }
 
@@ -47,7 +47,7 @@ export async function copyPlannedPdfs(
     for (const folder of [staging, ...openFolders()]) {
       const source = vscode.Uri.joinPath(folder, path);
       if (!(await exists(source)) || (await exists(target))) continue;
-      await vscode.workspace.fs.copy(source, target);
+      await writeWhole(target, await vscode.workspace.fs.readFile(source));
       if (folder === staging) await vscode.workspace.fs.delete(source);
     }
   }

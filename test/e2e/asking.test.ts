@@ -215,7 +215,7 @@ test("the model also simulates a paper, whose switches work beside it and surviv
     await reload("tandem.pdf");
     paper = await openPaper();
     await setTheme(page, "Light Modern");
-    await paper.locator(".remark-bar > button").nth(1).click();
+    await paper.locator(".remark-bar > button").nth(2).click();
     await paper.getByText("Checked for two buyers").waitFor();
     await paper.locator(".remark-picture").getByText("Ann", { exact: true }).first().waitFor();
     await shot("simulate-remark-light");

@@ -134,10 +134,10 @@ test("a drafted simulation plays in the meeting, at a remark and in an answer", 
 
   const meeting = page.getByRole("region", { name: "Meeting" });
   await press(/^My talk/);
-  await meeting.getByRole("button", { name: /Why wait for the backup/ }).waitFor();
+  await meeting.getByRole("button", { name: /Why not confirm the sale at once/ }).waitFor();
   await press(/^Begin/);
   for (const [heading, label] of [
-    ["Why wait for the backup?", "Drafted by an assistant"],
+    ["Why not confirm the sale at once?", "Drafted by an assistant"],
     ["What if Bob books first?", "Answer by Oracle (a language model)"],
   ] as const) {
     await press(/^Overview/);

@@ -97,11 +97,13 @@ function ArrivalCard({ arrival, status, remarks, sectionOf, show }: ArrivalProps
         <h3>
           {title} now runs beside {sections.length > 0 ? joinList(sections) : "the paper"}
         </h3>
-        {facts.map(([label, text]) => (
-          <p key={label}>
-            <b>{label}:</b> {text}
-          </p>
-        ))}
+        <div class="arrival-facts" role="group" aria-label="What was checked" tabIndex={0}>
+          {facts.map(([label, text]) => (
+            <p key={label}>
+              <b>{label}:</b> {text}
+            </p>
+          ))}
+        </div>
         {questions.map(({ rule, question }) => (
           <p key={rule}>
             <b>An open question:</b> {question}{" "}

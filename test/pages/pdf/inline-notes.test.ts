@@ -163,6 +163,29 @@ test("a note sits under its paragraph, for the eye, the keyboard and a screen re
   });
 });
 
+test("a note that is opened from elsewhere is in view, although its paragraph runs on beyond the window", async () => {
+  const text = `Ferries cross the sound twice a day, ${"and the bag stays sealed until the boat has tied up, ".repeat(42)}at last.`;
+  const pdf = makePdf(
+    setPaper(
+      [
+        { kind: "heading", text: "Crossings" },
+        { kind: "text", text },
+      ],
+      journal,
+    ),
+  );
+  const { page, editor, call } = await openPaper(pdf, {
+    viewport: { width: 760, height: 420 },
+    notes: notes.slice(0, 1),
+  });
+  await textIsRead(page);
+  await editor.settled();
+  expect(await isInView(card(page, "Who seals it?"))).toBe(false);
+  await call("showPaper", { reading: "island", note: "n-ferries" });
+  await editor.settled();
+  expect(await isInView(card(page, "Who seals it?"))).toBe(true);
+});
+
 test("a passage stays in sight while its note is written, whatever cards its paragraph has", async () => {
   const sketch = '<svg xmlns="http://www.w3.org/2000/svg" width="600" height="400"><circle r="400" fill="teal"/></svg>';
   const { page, editor, call } = await openPaper(paperOf(2), {

@@ -153,7 +153,8 @@ export class NotesView {
     unfoldAncestors(position.slot);
     this.#scrollToPassage(id);
     const card = this.focus(id);
-    if (position.ranges.length === 0) card?.scrollIntoView({ block: "center", behavior: "instant" });
+    // The card is below its paragraph, which may run on beyond the window.
+    card?.scrollIntoView({ block: position.ranges.length === 0 ? "center" : "nearest", behavior: "instant" });
     return true;
   }
 

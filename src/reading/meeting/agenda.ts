@@ -47,8 +47,9 @@ export interface AgendaQuestion extends QuestionParts, Drafted {
 export interface NextMeeting {
   readonly id: string;
   readonly title: string;
-  /** Its day and time. */
+  /** Its day and time, in words and as the session's `meeting`. */
   readonly when: string;
+  readonly meeting?: string;
   /** The meetings that have been moved, among this one and those after it. */
   readonly moves: readonly Readonly<Record<"id" | "title" | "from" | "to", string>>[];
   readonly presenter?: string | undefined;
@@ -90,6 +91,8 @@ export interface Agenda {
   /** The group's name, and the day of the meeting. Either may be empty. */
   readonly group: string;
   readonly day: string;
+  /** The session's `meeting`. */
+  readonly meeting?: string | undefined;
   /** The session's papers, with the main one first. */
   readonly papers: readonly AgendaPaper[];
   /** What its main reading is called: "paper", "chapter", "talk" and so on. */

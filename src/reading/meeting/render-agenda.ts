@@ -60,6 +60,7 @@ export function agendaOf(
     title: titleWithBook(session.title, papers),
     group: session.meeting ? season.group || season.title : "",
     day: (session.meeting && formatMeetingDay(season, session, locale, "long")) ?? "",
+    meeting: session.meeting,
     lengthMinutes: session.minutes ?? season.minutes ?? defaultLengthMinutes,
     questions,
     minutes: readMinutes(body, [...questions, ...minuted]),

@@ -14,6 +14,7 @@ import { recapOf } from "#reading/meeting/public-recap";
 import { carriedOver, withAsker } from "#reading/meeting/recap";
 import { recapMessage } from "#reading/chat/message-format";
 import { acceptedIds, arranged, withStopAdded, withStopsDropped, withStopMoved } from "#reading/meeting/arrangement";
+import { agendaAt } from "#reading/meeting/agenda-at";
 import { agendaOf } from "#reading/meeting/render-agenda";
 import { editionWarning, type Material, spareStops, runningOrder, viewsOf } from "#reading/meeting/running-order";
 import { sharedQuestions } from "#reading/meeting/shared-questions";
@@ -565,6 +566,19 @@ Why?
     const { guide } = agendaOf(publicSeason(classics), raft, knownLabs, true).papers[0]!;
     const stop = orderOf([asked("Eli", "I got lost in section 6")], { guide }).find(({ id }) => id === "Eli");
     expect(stop?.run?.target).toMatchObject({ lab: "raft-figures", scenario: "joint" });
+  });
+
+  it("dates the recap of a season that is over today, and announces no meeting that has passed", () => {
+    const recapAfter = (days: number): string => {
+      const held = agendaAt({ ...agenda, group: "Club" }, Date.parse(agenda.meeting!) + days * 86_400_000);
+      return recapMessage(
+        held,
+        recapOf([], [], () => noMinutes),
+        () => undefined,
+      );
+    };
+    expect(recapAfter(1)).toMatch(/^Recap: Paper 1 \(Club, 1 January\).*Next, on /s);
+    expect(recapAfter(365 + 40)).toMatch(/^Recap: Paper 1 \(Club, [^)]*February[^)]*\)\n\nEnd of the recap\.$/);
   });
 
   it("ends in a recap of the minutes, even if the PDF is not open", () => {

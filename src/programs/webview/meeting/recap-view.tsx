@@ -2,6 +2,7 @@
 import type { JSX } from "preact";
 import { useLayoutEffect, useState } from "preact/hooks";
 import { errorMessage } from "#base/errors";
+import { agendaAt } from "#reading/meeting/agenda-at";
 import { carriedOver, withAsker } from "#reading/meeting/recap";
 import { useStore } from "../platform/store";
 import { Alert } from "../ui/alert";
@@ -34,7 +35,7 @@ export function RecapView({ meeting }: { readonly meeting: Meeting }): JSX.Eleme
   const { agenda } = meeting;
   const recap = meeting.recap();
   const { concluded, actions } = recap;
-  const { next } = agenda;
+  const { next } = agendaAt(agenda, Date.now());
   const [list, { height }] = useSize<HTMLDivElement>({ width: 0, height: 0 });
   const [hasMore, setMore] = useState(false);
   const measure = (): void => setMore((list.current?.scrollHeight ?? 0) > (list.current?.scrollTop ?? 0) + height + 4);

@@ -5,6 +5,7 @@ import { recapMessage } from "#reading/chat/message-format";
 import type { AgendaQuestion } from "#reading/meeting/agenda";
 import { acceptedIds, arranged, hasPersonalText, isAccepted, titled, withOrder } from "#reading/meeting/arrangement";
 import { type Interruption, type Position, stageAt, stepBack, stepForward, stopAfter } from "#reading/meeting/moves";
+import { agendaAt } from "#reading/meeting/agenda-at";
 import { asDiscussed, hasConclusion } from "#reading/meeting/proceedings";
 import type { Recap } from "#reading/meeting/recap";
 import type { Public } from "#reading/publishing/privacy";
@@ -190,7 +191,10 @@ export function useMeeting(props: ScreenProps) {
     return actions.isOnWebsite ? new URL(sessionPath("./", id), location.href).href : undefined;
   };
   const copyRecap = (): void =>
-    copyText(recapMessage(agenda, recap(), urlOf), "Copied, but not sent yet. Paste it into the group’s chat.");
+    copyText(
+      recapMessage(agendaAt(agenda, Date.now()), recap(), urlOf),
+      "Copied, but not sent yet. Paste it into the group’s chat.",
+    );
   const forward = (): { readonly label: string; readonly act: () => void } => {
     const move = stepForward(stop, agenda.charts, progress, pageCount);
     const { stop: next, position } = stopAfter(stops, at, interruption) ?? {};

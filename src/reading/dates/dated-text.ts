@@ -18,7 +18,8 @@ const afterYear = String.raw`(?<=(?:19|20)\d\d\)?|['’]\d\d)(?![\p{L}\d'’])`;
 /** A date with its weekday and time. Only an unmistakable time may follow a colon, or a comma without a space. */
 const datePattern = [
   `(?:(?:${weekdayPattern}|${weekdayInitialPattern})[.,]?\\s+)?(?:\\d{4}[-/.]\\d{1,2}[-/.]\\d{1,2}|${eastAsianDatePattern}`,
-  `|${monthPattern}\\.?(?:\\s+|-)\\d{1,2}(?:st|nd|rd|th)?${writtenYear}?(?!\\d)|\\d{1,2}(?:st|nd|rd|th|er|º)?\\.?\\s+(?:(?:de|of)\\s+)?${monthPattern}\\.?${writtenYear}?(?!\\p{L})`,
+  `|(?:${monthPattern}\\.\\d{1,2}|\\d{1,2}\\.${monthPattern})\\.\\d{4}`,
+  `|${monthPattern}(?:\\.?(?:\\s+|-)|\\.)\\d{1,2}(?:st|nd|rd|th)?${writtenYear}?(?!\\d)|\\d{1,2}(?:st|nd|rd|th|er|º)?\\.?\\s+(?:(?:de|of)\\s+)?${monthPattern}\\.?${writtenYear}?(?!\\p{L})`,
   "|(?:\\d{1,2}[/.]\\d{1,2}(?:[/.]\\d{2,4}|\\.)?|\\d{1,2}-\\d{1,2}-\\d{2,4})(?!\\.?\\d))",
   `(?:,?\\s+\\(?${weekdayPattern}\\)?(?=\\s*(?:$|[:–—|,-]|\\d)))?`,
   `(?:(?:,?\\s+|[,:]\\s*(?=\\d+(?::\\d\\d|[ap]m)))(?!\\(\\d+ (?!hours|heures)\\p{L}{5})[(\\[]?(?:(?:at|um|à)\\s+)?(?:${hoursPattern}|noon)(?:\\s*${zonePattern})?[)\\]]?(?=\\s*[:–—|\\]).,;-]|\\s|$))?`,

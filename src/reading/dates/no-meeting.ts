@@ -37,12 +37,15 @@ const dayOffWithReason =
 
 const explainedCancellation = /^(?:(?:meeting|session|class) )?cancell?ed,? (?:due to|owing to|because|for lack of) /i;
 
+const withoutEnclosingBrackets = (text: string): string => text.replace(/^[([]([^()[\]]*)[)\]]$/, "$1");
+
 /** Accepts "Cancelled (winter break)", but not "Holidays in a distributed calendar". */
 export function isDayOff(text: string): boolean {
-  const bare = text
+  const trimmed = text
     .replace(/^(?:(?:session|week|meeting)\s+\d+|n\/a)\s*[:.–—-]?\s*/i, "")
     .replace(/\p{Extended_Pictographic}|^[\s–—-]+|[\s–—-]+$/gu, "")
     .trim();
+  const bare = withoutEnclosingBrackets(trimmed);
   if (isDayOffPhrase(bare) || dayOffWithReason.test(bare) || explainedCancellation.test(bare)) return true;
   const found = noMeetingPattern.exec(bare);
   return (
@@ -67,7 +70,8 @@ export function cancellationReason(text: string): string {
   const rest = text.replace(new RegExp(`(?<!\\p{L})(?:${cancellationPatterns})(?!\\p{L})`, "giu"), " ");
   // A full sentence is left intact.
   const isEmbedded = new RegExp(`\\p{L} (?:${cancellationPatterns}) \\p{L}`, "iu").test(text);
-  if (rest === text || isEmbedded || /\b(?:is|was|been) cancel/i.test(text)) return text;
+  if (rest === text) return withoutEnclosingBrackets(text);
+  if (isEmbedded || /\b(?:is|was|been) cancel/i.test(text)) return text;
   const reason = rest
     .replace(/\s*\[\s*\]/g, "")
     .replace(/\s+/g, " ")

@@ -51,7 +51,7 @@ const anyOf = (names: ReadonlyMap<string, number>): string =>
   [...names.keys()].toSorted((a, b) => b.length - a.length).join("|");
 export const monthPattern = `(?:${anyOf(monthNames)})`;
 export const weekdayPattern = `(?:(?:mon|tues?|wed(?:s|nes)?|thu(?:rs?)?|fri|sat(?:ur)?|sun)(?:day)?s?|(?:${anyOf(foreignWeekdays)})s?)`;
-const yearPattern = "(?:,?\\s+(?:de\\s+|del\\s+)?|[-/,])((?:19|20)\\d{2})(?!\\d|\\s*[ap]\\.?m)";
+const yearPattern = "(?:,?\\s+(?:de\\s+|del\\s+)?|[-/,.])((?:19|20)\\d{2})(?!\\d|\\s*[ap]\\.?m)";
 /** Matches the year in "9 Jan (2024)" and "9 Jan '24". */
 export const markedYearPattern = String.raw`,? ?(?:\((?:19|20)\d\d\)|['’]\d\d(?![\p{L}\d'’]))`;
 const dateWithMarkedYear = new RegExp(
@@ -68,11 +68,11 @@ const compactDay = /(?<![\d-])(20\d{2})(0[1-9]|1[0-2])([0-2]\d|3[01])(?!\d)/g;
 /** Matches "8-Jan-27", as written by spreadsheets. */
 const dayMonthShort = new RegExp(`(?<![\\d:.-])(\\d{1,2})-(${monthPattern})-(\\d{2})(?![\\d:-])`, "giu");
 const dayMonth = new RegExp(
-  `(?<![\\d:.])(\\d{1,2})(?:st|nd|rd|th|er|º|°)?\\.?(?:\\s+(?:of|de)\\s+|[\\s-]+)(?!(?:out|set)(?:\\s+of)?\\s+\\p{L})(${monthPattern})(?!\\p{L})\\.?(?:${yearPattern})?`,
+  `(?<![\\d:.])(\\d{1,2})(?:st|nd|rd|th|er|º|°)?\\.?(?:\\s+(?:of|de)\\s+|[\\s-]+|\\.(?=\\p{L}+\\.\\d{4}))(?!(?:out|set)(?:\\s+of)?\\s+\\p{L})(${monthPattern})(?!\\p{L})(?:\\.?${yearPattern}|\\.)?`,
   "giu",
 );
 const monthDay = new RegExp(
-  `(?<!\\p{L})(?!(?:out|set)\\s)(${monthPattern})\\.?[\\s-]+(\\d{1,2})(?:st|nd|rd|th)?(?!:?\\d|\\s*[ap]\\.?m(?!\\p{L}))(?:${yearPattern})?`,
+  `(?<!\\p{L})(?!(?:out|set)\\s)(${monthPattern})(?:\\.?[\\s-]+|\\.)(\\d{1,2})(?:st|nd|rd|th)?(?!:?\\d|\\s*[ap]\\.?m(?!\\p{L}))(?:${yearPattern})?`,
   "giu",
 );
 /** Matches "8.1." and "8. 1. 2027". A dot after the month implies that the day comes first. */

@@ -7,7 +7,7 @@ import type { Corrections, LineRole } from "./corrections";
 import { findYear } from "./likely-year";
 import { findKeptLineFences } from "./kept-lines";
 import { LimitError, sessionsMax, tooManySessions } from "./limits";
-import type { LineReport, PageReading, PageTable } from "./page";
+import type { LabelledText, LineReport, PageReading, PageTable } from "./page";
 import { DiscussionPointReader } from "./points";
 import { lineShape } from "./similar";
 import type { ValueField } from "./text/labels";
@@ -144,6 +144,8 @@ export class SessionBuilder {
   readings: PageReading[] = [];
   readonly lines: number[] = [];
   readonly values: Readonly<Record<ValueField, string[]>> = { date: [], length: [], where: [], presenter: [] };
+  /** The texts whose meaning the source states. A value from anywhere else is reported as a guess. */
+  readonly fields: LabelledText[] = [];
   readonly points: DiscussionPointReader;
   readonly kept: { readonly line: number; readonly text: string }[] = [];
   /** The lines below the label "Minutes". */
@@ -188,6 +190,10 @@ export class SessionBuilder {
   set(field: ValueField, value: string): void {
     const text = value.replace(/\s+/g, " ").trim();
     if (text !== "" && !this.values[field].includes(text)) this.values[field].push(text);
+  }
+
+  addField(field: Omit<LabelledText, "line">): void {
+    this.fields.push({ ...field, line: this.lines.at(-1) ?? 0 });
   }
 
   keep(text: string, line = this.lines.at(-1) ?? 0): void {

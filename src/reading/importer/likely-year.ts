@@ -11,6 +11,11 @@ const term = `(?:${english}|${german}|printemps|automne|hiver|primavera|verano|o
 const termFirst = `(?<!\\p{L})${term}(?:\\s+(?:term|semester|quarter))?[\\s_-]?((?:19|20)\\d\\d)`;
 const terms = new RegExp(`${termFirst}|((?:19|20)\\d\\d)[\\s_-]?${term}(?!\\p{L})`, "giu");
 
+const shortTermYear = new RegExp(
+  `(?<=(?<![a-z])(?:${english})[ _'’-]?|[-_/](?:sp|su|fa|au|wi|[sf]))[12]\\d(?![a-z\\d])`,
+  "gi",
+);
+
 const weekdayName = "(?:mon|tues|wednes|thurs|fri|satur|sun)day";
 const habit = new RegExp(`(?<=(?:every|each) (?:other )?)${weekdayName}|${weekdayName}(?=s)`, "gi");
 
@@ -20,10 +25,10 @@ const termYears = (text: string): readonly number[] =>
 /** A year in a paper's URL, as in "/fall2012/", says nothing about the meetings. */
 const withoutUrls = (text: string): string => text.replace(/\]\(\S+\)|https?:\S+/g, " ");
 
-/** Returns the years in a file name or URL: "fall-2020", "sp17" or, with `acceptsBare`, "intro_2022". */
+/** Returns the years in a file name or URL: "fall-2020", "spring22", "sp17" or, with `acceptsBare`, "intro_2022". */
 const yearsInName = (name: string, acceptsBare: boolean): readonly number[] => [
   ...termYears(name),
-  ...(name.match(/(?<=[-_/](?:sp|su|fa|au|wi|[sf]))[12]\d(?![a-z\d])/gi) ?? []).map((year) => 2000 + Number(year)),
+  ...(name.match(shortTermYear) ?? []).map((year) => 2000 + Number(year)),
   ...((acceptsBare && name.match(/(?<![a-z\d])20\d\d(?![a-z\d])/gi)) || []).map(Number),
 ];
 

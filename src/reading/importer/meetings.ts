@@ -21,6 +21,8 @@ export interface DateOptions {
 export interface ResolvedMeetings extends Pick<GroupPage, "year" | "guessedYear" | "dateOrder"> {
   readonly bySession: Map<SessionBuilder, ParsedMeeting>;
   readonly dates: DateContext;
+  /** The sessions whose year is not the one that their date, their heading or the whole page gives. */
+  readonly inferredYears: ReadonlySet<SessionBuilder>;
   /** By session index, whether its column puts the day first. */
   readonly orders?: readonly boolean[];
 }
@@ -137,8 +139,16 @@ function readAll(
   const lacksYear = texts.some((text) => parseDateTime(text, true).days.some(({ year }) => year === undefined));
   const year = corrections.year ?? years[(sessions[0]?.part ?? 0) - 1] ?? dates.year;
   const isStated = [corrections.year, years[0], ...[page.title, ...texts].map(findYear)].some(Boolean);
-  const assumed = guessedYear ?? (lacksYear && !isStated ? posted : undefined);
-  return { bySession, dates, year: lacksYear && !hasTerms ? year : undefined, guessedYear: assumed };
+  const assumed = guessedYear ?? (lacksYear && !isStated ? stated : undefined);
+  const ownYears = texts.map((text) => parseDateTime(text, dayFirst).days[0]?.year);
+  const [onlyYear, otherYear] = new Set(ownYears.filter(Boolean));
+  const hasInferredYear = (session: SessionBuilder, at: number): boolean => {
+    const above = years[session.part - 1] ?? findYear(page.title) ?? (otherYear ? undefined : onlyYear);
+    const isPageWide = assumed !== undefined || (!hasTerms && (corrections.year ?? options.year) !== undefined);
+    return !ownYears[at] && !isPageWide && bySession.get(session)?.meeting?.startsWith(String(above)) === false;
+  };
+  const inferredYears = new Set(sessions.filter(hasInferredYear));
+  return { bySession, dates, inferredYears, year: lacksYear && !hasTerms ? year : undefined, guessedYear: assumed };
 }
 
 /** Reads a typed date by itself, so that it cannot shift any other. Without a year, it takes the one nearest `near`. */

@@ -79,10 +79,27 @@ export interface SessionSource {
   /** The session's links that are not readings. */
   readonly otherLinks: readonly Pick<MarkdownLink, "label" | "target">[];
   readonly cells: LineReport["cells"];
+  readonly fields: readonly LabelledText[];
+  readonly hasHeading: boolean;
+  /** The session came from structured data, in which every value is labelled. */
+  readonly isVerbatim: boolean;
+  /** Neither the date nor the heading above it gives the meeting's year, and no guess for the whole page covers it. */
+  readonly hasInferredYear: boolean;
   /** A warning from the parser, usually about the date. */
   warning: string | undefined;
   /** Words that were taken for a book's title, but may not be one. */
   readonly doubtedBook: string | undefined;
+}
+
+/** A cell of a table, or the text after a label such as "Presenter:". */
+export interface LabelledText {
+  readonly name: string;
+  readonly column: ColumnKind;
+  readonly text: string;
+  /** Whether the name says what the column holds, or the importer judged by its contents. */
+  readonly origin: "named" | "inferred";
+  /** The index in `importReport` of the last line of its row. */
+  readonly line: number;
 }
 
 interface CancelledMeeting extends Pick<PageSession, "title" | "meeting" | "when"> {

@@ -53,7 +53,7 @@ export function readGroupPage(source: string, name: string, options: ReadPageOpt
   const held = numberSessions(page, on);
   const cancelled = off.map((day) => preserveDayOff(page, day));
   preserveSeasonLinks(page);
-  const { bySession, dates, orders: _, ...yearsAndOrder } = meetings;
+  const { bySession, dates, orders: _, inferredYears: __, ...yearsAndOrder } = meetings;
   const parsed = held.map(({ builder }) => bySession.get(builder));
   const lists = inferListKind(held, corrections);
   return {

@@ -18,12 +18,24 @@ const topicName = /^(?:the )?(?:paxos|two-phase commit|2pc|logical clocks|cap(?:
 const venueName =
   /^(?!RFC)\p{Lu}\p{L}*\p{Lu}\p{L}*(?: ?['’]?(?:19|20)?\d\d(?: paper)?| \p{Lu}\p{L}+ (?:paper|article))$/u;
 
-/** `siblings` are all the readings of its meeting. A `file` is an attached PDF. */
+/** A `file` is an attached PDF. */
+type Reading = Citation & { readonly file?: string | undefined };
+
+const lacksSource = ({ link, file, authors = [] }: Reading): boolean => !link && !file && authors.length === 0;
+
+/** Whether most of a schedule's readings are unknown and have only a title, so that this is no reason to doubt one. */
+export function omitsSources(readings: readonly Reading[]): boolean {
+  const count = readings.filter((reading) => lacksSource(reading) && !resolvePaper(reading).known).length;
+  return count >= 3 && count * 2 > readings.length;
+}
+
+/** `siblings` are all the readings of its meeting. `isUnsourced` is the result of `omitsSources` for its schedule. */
 export function doubtAboutReading(
-  reading: Citation & { readonly file?: string | undefined },
+  reading: Reading,
   siblings: readonly Citation[],
+  isUnsourced = false,
 ): ReadingDoubt | undefined {
-  const { title, link = "", authors = [], file, sameAs } = reading;
+  const { title, link = "", authors = [], sameAs } = reading;
   if (sameAs !== undefined || title === "") return undefined;
   const { known } = resolvePaper(reading);
   if (!known && cutOff.test(title)) return { text: "Its title seems to be cut short. Check it." };
@@ -35,8 +47,11 @@ export function doubtAboutReading(
   if (suggestion)
     return { text: `Is this “${suggestion.names[0] ?? suggestion.title}” (${suggestion.year})?`, suggestion };
   if (!known && venueName.test(title)) return { text: "This may be where it was published. Check its title." };
-  const isBare = link === "" && !file && authors.length === 0;
-  if (!known) return isBare ? { text: "It has no link or author. Check that it is a reading." } : undefined;
+  const isBare = lacksSource(reading);
+  // One of several lines in a cell may still be a caption.
+  const isExpected = isUnsourced && siblings.length <= 1;
+  if (!known)
+    return isBare && !isExpected ? { text: "It has no link or author. Check that it is a reading." } : undefined;
   const named = resolvePaper({ title }).known;
   if (named && named.guide.session !== known.guide.session && !phraseOf(known.title).includes(phraseOf(title)))
     return { text: `Its link leads to “${known.title}”. Check the link.` };
@@ -48,9 +63,9 @@ export function doubtAboutReading(
 }
 
 /** Words the doubts for a terminal, where a suggestion is confirmed by editing the source. */
-export const describeReadingDoubts = (readings: readonly Citation[]): readonly string[] =>
+export const describeReadingDoubts = (readings: readonly Citation[], isUnsourced = false): readonly string[] =>
   readings.flatMap((reading) => {
-    const { text, suggestion } = doubtAboutReading(reading, readings) ?? {};
+    const { text, suggestion } = doubtAboutReading(reading, readings, isUnsourced) ?? {};
     const advice = suggestion ? ` If so, call it “${suggestion.title}” to get its guide.` : "";
     return text === undefined ? [] : `“${reading.title}”: ${text}${advice}`;
   });

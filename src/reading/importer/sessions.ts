@@ -38,7 +38,7 @@ export interface FinishedSession {
 
 export function finishSessions(
   page: PageBuilder,
-  { bySession, dates, orders }: ResolvedMeetings,
+  { bySession, dates, orders, inferredYears }: ResolvedMeetings,
 ): readonly FinishedSession[] {
   const allKeys = keysOf(page);
   const repeats = new Map<string, number>();
@@ -121,7 +121,9 @@ export function finishSessions(
       isEmpty && !!session.meeting && !builder.isOff && (isBlankRow || session.title === openSlotTitle);
     const slot = isOpenSlot && { isOpenSlot, title: openSlotTitle };
     const doubts = { warning, doubtedBook: isRetyped ? undefined : builder.doubtedBook };
-    const source = { line: keys[0] ?? "", read, typed, ...doubts, otherLinks, cells, lines: builder.lines };
+    const { hasHeading, isVerbatim } = builder;
+    const origins = { fields: builder.fields, hasHeading, isVerbatim, hasInferredYear: inferredYears.has(builder) };
+    const source = { line: keys[0] ?? "", read, typed, ...doubts, ...origins, otherLinks, cells, lines: builder.lines };
     return { builder, session: { ...session, ...extractMaterial(kept), record, ...slot }, source, keys };
   });
 }

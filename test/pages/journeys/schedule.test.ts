@@ -197,6 +197,20 @@ test("a season is imported, corrected and kept in step with its sheet", async ()
   });
 });
 
+test("an import says a guess about the whole page once, and swapped rows follow their dates", async () => {
+  const rows = ["2037-01-05,Tides at sea", "2037-02-02,Fog at sea", "2037-03-02,Ice by Ada Marsh"];
+  const { window } = await openWorkspace({ "club.csv": ["Date,Item", ...rows].join("\n") });
+  await window.run("idsrg.importPage", uriOf(`${folder}/club.csv`));
+  const planner = await window.frameWith(".with-source");
+  expect(await planner.getByText("chosen by their contents").count()).toBe(1);
+  expect(await planner.locator("tr .needed").allInnerTexts()).toEqual([
+    "“Ice by Ada Marsh” may include more than a title.",
+  ]);
+  await planner.getByRole("button", { name: "Actions for Tides at sea" }).click();
+  await planner.getByRole("menuitem", { name: "Swap with the next meeting" }).click();
+  await eventually(async () => String(await tableOf(planner))).toMatch(/Jan.*Fog.*Feb.*Tides.*Mar.*Ice/s);
+});
+
 test("an import asks about a near match, and marks a row that may be no reading", async () => {
   const sheet = "Date,Paper\n2037-03-02,Facebook's Memcache\n2037-03-09,Catch-up week\n2037-03-16,Spanner §1-4";
   const { editor, window } = await openWorkspace({ "club.csv": sheet });

@@ -4,6 +4,7 @@ import { mergeThreeWay } from "#reading/importer/merge/merge";
 import { readGroupPage } from "#reading/importer/read-page";
 import { seasonFiles } from "#reading/importer/session-files";
 import { imported, parse } from "./imported";
+import { paste, rowsOf, savedPlan } from "./table-folder";
 
 const url = (name: string): string => `https://papers.example/${name}.pdf`;
 const readings = (...titles: readonly string[]): unknown => titles.map((title) => ({ title, link: url(title) }));
@@ -68,4 +69,29 @@ it.each([
       list.map(({ link }) => link),
     ]);
   expect(facts(merged)).toEqual(facts(old));
+});
+
+it("follows the page in the cells that an earlier release misread, and keeps the files", async () => {
+  const markup = String.raw` \[[Details](#ada)\]`;
+  const page = `|Date|Speaker|Talk|\n|-|-|-|\n|Dec.9.2020|ben__ortiz|Leases${markup}|\n|Nov.25.2020|Ada|Quorums|\n`;
+  const sessions = [
+    { title: `Leases${markup}`, presenter: "benortiz", readings: [{ title: `Leases${markup}` }] },
+    { title: "Quorums", presenter: "Ada", readings: [{ title: "Quorums" }] },
+  ];
+  const old = imported(JSON.stringify({ title: "page", sessions }));
+  const files = Object.fromEntries(
+    page
+      .split("\n")
+      .slice(2, 4)
+      .map((line, at) => [line, old[at + 1]?.name]),
+  );
+  const folder = {
+    ...Object.fromEntries(old.map(({ name, text }) => [name, text])),
+    "group-page.md": page,
+    "group-page.json": JSON.stringify({ columns: {}, lines: {}, source: "talks.md", files }),
+  };
+  const changed = page.replace("Nov.25", "Dec.16").replace("ben__ortiz", "Cleo").replace("Leases", "Locks");
+  const saved = (await paste(folder, changed)).save();
+  expect(Object.keys(saved).toSorted()).toEqual(Object.keys(folder).toSorted());
+  expect(rowsOf(savedPlan(saved)).toSorted()).toEqual([" | Locks | Cleo", "2020-12-16 | Quorums | Ada"]);
 });

@@ -27,7 +27,13 @@ it("takes years from month lines, and a name in italics for the presenter", () =
     "2020-01-10 | Cy | A Study of Stale Caches in Deployments",
     "2020-01-17 | Ana | Old Logs",
   ]);
-  expect(warningsOf(...page)).toEqual([]);
+  expect(warningsOf(...page)).toEqual([
+    "“Old Logs” was taken for a paper.",
+    "“Ana” was taken for the presenter.",
+    "“Cy” was taken for the presenter.",
+    "“Quorums” was taken for a paper.",
+    "“Ben Sample” was taken for the presenter.",
+  ]);
 });
 
 const seminar = (affiliation: string): string =>

@@ -65,12 +65,13 @@ it.each([
   ["[IEEE Computer article](https://a.example/logs.pdf)", "where it was published"],
 ])("“%s” is marked", (cell, warning) => expect(imported(cell).warnings).toContain(warning));
 
-it.each([
-  "[Old Logs](https://a.example/logs)",
-  "Holm, A. (2020). Old Logs.",
-  "Chapter 4",
-  "[RFC 99](https://a.example/rfc)",
-])("“%s” needs no match", (cell) => expect(imported(cell)).toEqual({ papers: [undefined], warnings: "" }));
+it.each(["[Old Logs](https://a.example/logs)", "Chapter 4", "[RFC 99](https://a.example/rfc)"])(
+  "“%s” needs no match",
+  (cell) => expect(imported(cell)).toEqual({ papers: [undefined], warnings: "" }),
+);
+
+it("asks only about the title that it cut out of a citation", () =>
+  expect(imported("Holm, A. (2020). Old Logs.").warnings).toBe("“Old Logs” was taken for the title."));
 
 it("keeps a paper that is read beside a chapter", () =>
   expect(imported("DDIA ch 5 + Dynamo").papers).toEqual([undefined, "decandia-dynamo"]));

@@ -1,6 +1,7 @@
 // Plain schedules are always read correctly, and a season follows its sheet however the sheet is edited.
 import * as fc from "fast-check";
 import { expect, it } from "vitest";
+import { guessesOf } from "#reading/importer/guesses";
 import { readGroupPage } from "#reading/importer/read-page";
 import { findingsOf } from "#reading/importer/marked-source/lines";
 import { editPlan, type PlanEdit } from "#reading/planner/edit-plan";
@@ -79,7 +80,9 @@ function expectRows(text: string, rows: readonly Row[], zone = "UTC"): void {
   }));
   expect(found, text).toEqual(rows);
   const unlinked = rows.filter(({ link }) => link === "").map(({ title }) => `“${title}”: It has no link or author.`);
-  const isExpected = (warning: string): boolean => unlinked.some((start) => warning.startsWith(start));
+  // Only a list has no labels.
+  const guesses = page.importReport.some(({ isProse }) => isProse) ? guessesOf(page).map((guess) => guess.text) : [];
+  const isExpected = (warning: string): boolean => [...unlinked, ...guesses].some((start) => warning.startsWith(start));
   expect(
     findingsOf(page).filter(({ warning }) => !isExpected(warning)),
     text,

@@ -5,7 +5,7 @@ import { allWordsOccurIn } from "#reading/words";
 import type { PageReading } from "../page";
 import { fieldForLabel, parseKnownLabel } from "../text/labels";
 import { isGenericLabel, isCourseMaterial, isCourseMaterialLink } from "../text/links";
-import { isReadingTarget, findLinks, looksLikePaper } from "../text/links";
+import { isReadingTarget, findLinks, looksLikePaper, withoutPageLinks } from "../text/links";
 import type { MarkdownLink } from "../text/links";
 import { isPlaceholder, splitCellLines, stripMarkup, withoutBullet } from "../text/plain";
 import { isAuthorList } from "./author-names";
@@ -172,10 +172,10 @@ function addEntry({ readings, kept }: ClassifiedText, piece: string, evidence: E
     .reduce(
       (rest, link) =>
         link === main && isInline ? rest : rest.replace(link.text, () => (isInSentence(piece, link) ? link.label : "")),
-      piece,
+      withoutPageLinks(piece),
     )
     .replace(optionalMark, "")
-    .replace(/\s*(?:\([\s,;/|]*\)|\[[\s,;/|]*\](?!\())/g, "")
+    .replace(/\s*(?:\([\s,;/|]*\)|\\?\[[\s,;/|]*\\?\](?!\())/g, "")
     .replace(links.length > 0 ? /[\s,;/|]+$(?<!\S\/)/ : /$/, "")
     .trim();
   const citation = chapterIn(text, main) ?? citationIn(text, isInline ? undefined : main);

@@ -4,6 +4,7 @@ import { noMeetingPattern } from "#reading/dates/no-meeting";
 import { isAuthorList } from "../citations/author-names";
 import { classifyText } from "../citations/entries";
 import type { Corrections } from "../corrections";
+import type { LabelledText } from "../page";
 import { columnKindOf, normaliseColumnName, descriptionColumnPattern, isAsideColumn } from "../text/column-names";
 import type { ColumnKind } from "../text/column-names";
 import { isPdfPath } from "./amendments";
@@ -156,6 +157,14 @@ export function inferColumns(
     const best = rivals.find(isChosen) ?? rivals[0] ?? at;
     return best === at || (stems[at] === stems[best] && !stems[at]?.startsWith("Column")) ? column : "other";
   });
+}
+
+/** Returns "named" if the user chose the column's meaning, or its name gives it. */
+export function columnOrigin(name: string, column: ColumnKind, { columns }: Corrections): LabelledText["origin"] {
+  const named = [name, name.replace(/[\s_-]?\d$/, "")].map(columnKindOf);
+  const holdsTitles = named.includes("paper") || /^(?:talk|seminar|lecture|what|required|section)s?$/i.test(name);
+  const isNamed = named.includes(column) || (holdsTitles && (column === "paper" || column === "topic"));
+  return isNamed || Object.hasOwn(columns, name) ? "named" : "inferred";
 }
 
 /** Whether the columns describe meetings. With `allowsUndated`, a table of papers is enough. */

@@ -292,7 +292,7 @@ function rowOf(item: ListItem): ItemRow {
     const isLabel = column === "other" && parseKnownLabel(line.text) !== undefined;
     return name === "" || isLabel || (column === "date" && !containsOneDate(text))
       ? []
-      : [{ column, name, text, line }];
+      : [{ column, name, text, line, origin: "named" as const }];
   });
   const has = (kind: string): boolean => fields.some(({ column }) => column === kind);
   const { when = "", rest = item.text } =

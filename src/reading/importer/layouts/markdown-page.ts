@@ -8,6 +8,7 @@ import { isCorrectedSession } from "../compat/corrections";
 import { isAcademicTermLine } from "../likely-year";
 import { isGenericLabel, isCourseMaterialLink, isWebUrl, findLinks, looksLikePaper } from "../text/links";
 import { bulletPattern, stripMarkup, withoutBullet } from "../text/plain";
+import { columnOrigin } from "./columns";
 import { type SessionHeading, parseHeading, headingText, toSessionHeading, parseNumberedHeading } from "./headings";
 import { itemEndLine, listItemsAt, readNestedLines, readDatedList, readDatedParagraph, readTitleList } from "./lists";
 import { type ListItem, undatedItems } from "./lists";
@@ -224,7 +225,8 @@ function readTalkTable(page: PageBuilder, session: SessionBuilder, at: number): 
       const isSlot =
         /^(?:time|end|number)$/.test(column) || (column === "date" && (session.when !== "" || table.rows.length > 1));
       const isTalk = column === "topic" && !columns.includes("paper");
-      return { name, text: cells[index] ?? "", column: isTalk ? "paper" : isSlot ? "other" : column };
+      const origin = columnOrigin(name, column, page.corrections);
+      return { name, origin, text: cells[index] ?? "", column: isTalk ? "paper" : isSlot ? "other" : column };
     });
     if (page.roleOf(from) === "text") page.keep(from);
     else readCells(session, row);

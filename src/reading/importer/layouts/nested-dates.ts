@@ -31,7 +31,7 @@ export function readNestedDates(page: PageBuilder, items: readonly ListItem[]): 
       }
       const session = page.addSession("", meeting === meetings[0] ? item.from : meeting.from, meeting.to);
       session.set("date", stripMarkup(meeting.when));
-      session.isOff = isDayOff(stripMarkup(meeting.rest).replace(/^\(|\)$/g, ""));
+      session.isOff = isDayOff(stripMarkup(meeting.rest));
       if (!session.isOff) session.add(classifyText(item.text, "column"));
       if (meeting.rest !== "") session.keep(meeting.rest);
       readNestedLines(page, session, meeting);

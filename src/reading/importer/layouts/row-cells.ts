@@ -4,7 +4,7 @@ import { isAuthorList, parseAuthors } from "../citations/author-names";
 import { buildCitation, lastYearInText, parseCitation, roundTripSafeCitation } from "../citations/citation";
 import { type ClassifiedText, classifyText } from "../citations/entries";
 import type { SessionBuilder } from "../builders";
-import type { PageReading } from "../page";
+import type { LabelledText, PageReading } from "../page";
 import { type ColumnKind, isTitleColumn, isTypeColumn, normaliseColumnName } from "../text/column-names";
 import { fieldForLabel, isOptionalReadingLabel, parseKnownLabel } from "../text/labels";
 import {
@@ -15,6 +15,7 @@ import {
   isWebUrl,
   findLinks,
   looksLikePaper,
+  withoutPageLinks,
 } from "../text/links";
 import { cleanTitle, isPlaceholder, splitCellLines, stripMarkup, withoutBullet } from "../text/plain";
 import { isPaperDetail, isReadingList, numberCellPattern } from "./columns";
@@ -27,6 +28,8 @@ export interface ScheduleCell {
   readonly column: ColumnKind;
   readonly name: string;
   readonly text: string;
+  /** Absent if a layout has cut the text out of an unlabelled line. */
+  readonly origin?: LabelledText["origin"];
   /** The cell as it was written, if `text` omits an aside or a value that was replaced. */
   readonly written?: string;
   /** A spreadsheet cell is plain text, not Markdown. */
@@ -46,6 +49,7 @@ const meetingKind = /^[\s*]*(?:discussion|lecture|talk|paper|reading)\**\s*[:：
 const leadingNumber = /^(\d{1,2})\s*(?:<br\s*\/?>|\n)(?=.*\d)/;
 
 export function readCells(session: SessionBuilder, row: readonly ScheduleCell[]): void {
+  for (const { name, column, text, origin } of row) if (origin) session.addField({ name, column, text, origin });
   const cells = withPresenter(withLabelledPapers(withMainPaperFirst(row))).filter(
     (cell) => hasCellContent(cell) && (cell.column === "other" || !isPlaceholder(cell.text)),
   );
@@ -161,7 +165,7 @@ function withPresenter(cells: readonly ScheduleCell[]): readonly ScheduleCell[] 
 
 /** The first line is the title. In a table without a column of papers, it may also cite the paper. */
 function readTopic(session: SessionBuilder, { text, isPlain }: ScheduleCell, hasPaperColumn: boolean): void {
-  const [first = "", ...more] = splitCellLines(text);
+  const [first = "", ...more] = splitCellLines(withoutPageLinks(text));
   const links = findLinks(first);
   const citation = first.replace(meetingKind, "");
   const isCited =
@@ -176,7 +180,7 @@ function readTopic(session: SessionBuilder, { text, isPlain }: ScheduleCell, has
   const written =
     isPlain === true && links.length === 0
       ? first
-      : stripMarkup(withoutBullet(bare.replace(/\s*(?:\(\)|\[\])|(?:\s+[/|])+\s*$/g, "")) || first);
+      : stripMarkup(withoutBullet(bare.replace(/\s*(?:\(\)|\\?\[\\?\])|(?:\s+[/|])+\s*$/g, "")) || first);
   const title = cleanTitle(entries?.readings[0]?.title || written);
   if (session.title === "" && !isOnlyDate(title)) session.title = title;
   else if (session.title !== title && !(entries && startsWithChapter(title))) session.keep(first);

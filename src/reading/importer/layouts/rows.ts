@@ -10,7 +10,7 @@ import { splitPipeRow, pipeTableEnd } from "../text/pipe-table";
 import { isPlaceholder, splitCellLines, stripMarkup } from "../text/plain";
 import { currentValue, withPlainValues } from "./amendments";
 import { withChaptersNamed } from "./chapter-cells";
-import { inferColumns, isScheduleTable, type TableRow, type SourceTable } from "./columns";
+import { columnOrigin, inferColumns, isScheduleTable, type TableRow, type SourceTable } from "./columns";
 import { type ScheduleCell, hasCellContent, readCells } from "./row-cells";
 import { applyLineRole, SessionBodyReader } from "./session-body";
 import { startsWithChapter } from "../books/chapter-text";
@@ -68,7 +68,10 @@ export function readTable(page: PageBuilder, table: SourceTable, allowsUndated: 
   if (!isChosen && readCalendarGrid(page, table)) return true;
   const isAssigned = isChosen && columns.some((column) => column !== "other");
   if (rows.length === 0 || !(isAssigned || isScheduleTable(columns, allowsUndated))) return false;
-  const kinds = names.map((name, at) => ({ name, column: columns[at] ?? "other", isPlain }));
+  const kinds = names.map((name, at) => {
+    const column = columns[at] ?? "other";
+    return { name, column, isPlain, origin: columnOrigin(name, column, page.corrections) };
+  });
   const written = rows.map(({ cells }) =>
     kinds.map((kind, at): ScheduleCell => ({ ...kind, text: withPlainValues(cells[at] ?? "", kind.column) })),
   );

@@ -9,6 +9,7 @@ import { parseCitation } from "../citations/citation";
 import { classifyText, withLinkLabelled } from "../citations/entries";
 import type { LineRole } from "../corrections";
 import type { PageBuilder, SessionBuilder } from "../builders";
+import type { ColumnKind } from "../text/column-names";
 import { fieldForLabel, labelEscapePattern, parseLabel, parseKnownLabel } from "../text/labels";
 import type { LabelledField, LabelledLine } from "../text/labels";
 import { isCourseMaterial, findLinks, looksLikePaper } from "../text/links";
@@ -169,6 +170,7 @@ export class SessionBodyReader {
     const session = this.#session;
     const field = this.#field;
     const text = withoutBullet(line);
+    const label = (column: ColumnKind): void => session.addField({ name: field, column, text, origin: "named" });
     switch (field) {
       case "start":
         return this.#unlabelled(line, at);
@@ -179,7 +181,7 @@ export class SessionBodyReader {
       case "title":
         if (!/^(?:meeting|session|seminar|talk)?$/i.test(session.title)) return this.#unlabelled(line, at);
         session.title = cleanTitle(stripMarkup(text));
-        return;
+        return label("topic");
       case "date":
       case "where":
       case "presenter": {
@@ -189,8 +191,10 @@ export class SessionBodyReader {
         if (
           session.values[field].length === 0 ||
           (continues && !bulletPattern.test(line) && !findLinks(line).some(looksLikePaper))
-        )
+        ) {
+          label(field);
           return session.set(field, value);
+        }
         this.#switchTo("start");
         return this.#unlabelled(line, at);
       }
@@ -198,6 +202,7 @@ export class SessionBodyReader {
         session.set("length", line);
         return parseDurationMinutes(session.values.length.join(" ")) === undefined ? this.#keep(line, at) : undefined;
       case "reading":
+        label("paper");
         return this.#reading(line, at);
       case "points":
         return session.points.read(line, at, this.#isAfterBlank);

@@ -4,8 +4,9 @@ import { addToGroup } from "#base/maps";
 import { containsOneDate, findDates } from "#reading/dates/dated-text";
 import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { mentionsChapter } from "../books/chapter-mentions";
+import { guessesOf } from "../guesses";
 import { describeDoubts, type GroupPage, type LineReport, type PageTable } from "../page";
-import { describeReadingDoubts } from "../reading-doubts";
+import { describeReadingDoubts, omitsSources } from "../reading-doubts";
 import { findLinks } from "../text/links";
 import { bulletPattern } from "../text/plain";
 import { fieldsOf, joinFields, pageRows, type ScheduleRow } from "./rows";
@@ -206,10 +207,14 @@ interface Finding {
   readonly warning: string;
 }
 
-/** Lists, by line, the parser's warnings and the text that it did not use. Prose outside the schedule is left out. */
+/** Lists, by line, the parser's warnings, guesses and unused text. Prose outside the schedule is left out. */
 export function findingsOf(page: GroupPage): readonly Finding[] {
+  const guesses = new Map<number, string[]>();
+  for (const { text, sessions } of guessesOf(page)) for (const at of sessions) addToGroup(guesses, at, text);
+  const isUnsourced = omitsSources(page.sessions.flatMap(({ readings }) => readings));
   const doubts = page.sources.flatMap((session, at) => {
-    const warnings = [describeDoubts(session) ?? [], describeReadingDoubts(page.sessions[at]?.readings ?? [])].flat();
+    const onReadings = describeReadingDoubts(page.sessions[at]?.readings ?? [], isUnsourced);
+    const warnings = [describeDoubts(session) ?? [], guesses.get(at) ?? [], onReadings].flat();
     const { source = 0, text = "" } = page.importReport[session.lines[0] ?? -1] ?? {};
     return warnings.map((warning) => ({ line: source + 1, text, warning }));
   });

@@ -7,7 +7,7 @@ import { normaliseWords, splitWords } from "#reading/words";
 import { canonicalLink } from "../citations/identifiers";
 import { columnKindOf } from "../text/column-names";
 import { fieldForLabel } from "../text/labels";
-import { findLinks, isGenericLabel, type MarkdownLink } from "../text/links";
+import { findLinks, isGenericLabel, type MarkdownLink, withoutPageLinks } from "../text/links";
 import { stripMarkup } from "../text/plain";
 
 /** The values in a row of the schedule. */
@@ -43,9 +43,11 @@ const fillerPattern = new RegExp(
   "giu",
 );
 
-/** The spans' texts add up to `text`, apart from images, line breaks and the targets of links. */
+/** The spans' texts add up to `text`, apart from images, line breaks, in-page links and link targets. */
 export function splitIntoSpans(text: string, fields: Fields): readonly Span[] {
-  const visible = text.replace(/!\[[^\]]*\]\([^)]*\)/g, "").replace(/<br\s*\/?>/gi, "\n");
+  const visible = withoutPageLinks(text)
+    .replace(/!\[[^\]]*\]\([^)]*\)/g, "")
+    .replace(/<br\s*\/?>/gi, "\n");
   const marker = markerPattern.exec(visible)?.[0] ?? "";
   const [label = "", name = ""] = labelPattern.exec(visible.slice(marker.length)) ?? [];
   // An unknown label may be a presenter, or the start of a title.

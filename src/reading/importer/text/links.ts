@@ -41,6 +41,10 @@ export function findLinks(text: string): readonly MarkdownLink[] {
   });
 }
 
+/** Removes bracketed links within the page, as in "[[Details](#talk-1)]", and reduces any other to its text. */
+export const withoutPageLinks = (text: string): string =>
+  text.replace(/ ?\\?[[(]\[[^[\]]*\]\(#[^\s()]*\)\\?[\])]/g, "").replace(/\[([^[\]]*)\]\(#[^\s()]*\)/g, "$1");
+
 /** Escapes the characters that would end the target of a Markdown link. */
 export const escapeLinkTarget = (url: string): string =>
   url.trim().replace(/\s|\((?![^\s()]*\))|(?<!\([^\s()]*)\)/g, (sign) => ({ "(": "%28", ")": "%29" })[sign] ?? "%20");

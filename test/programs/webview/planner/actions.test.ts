@@ -325,7 +325,7 @@ describe("the table's rows", () => {
 
   it.each([
     ["Gulls Tides", "Tides | Gulls | off | Fog | Ice"],
-    ["Gulls Gulls words Tides date", "Gulls | words | Tides | off | Fog | Ice | date"],
+    ["Gulls Gulls words Tides date", "Fog | off | Gulls | words | Tides | Ice | date"],
     ["words Tides date Fog link", "words | Tides | date | Gulls | off | Fog | Ice | link"],
     ["Fog words", "Tides | Gulls | off | Fog | Ice | words"],
     ["words words", "words | words | Tides | Gulls | off | Fog | Ice"],
@@ -333,4 +333,16 @@ describe("the table's rows", () => {
     [`${links(9)} date Tides`, "9 lines with 9 unused links, and no date | date | Tides | Gulls | off | Fog | Ice"],
     [`${links(8)} words Tides`, `${"link | ".repeat(8)}words | Tides | Gulls | off | Fog | Ice`],
   ])("beside the source %j are %j", (source, expected) => expect(rowsBeside(source)).toBe(expected));
+
+  it.each([
+    ["words Tides Gulls Fog", { Tides: "01-18", Gulls: "01-11" }, "words Gulls Tides Fog"],
+    ["words Fog Gulls Tides", { Tides: "01-18", Gulls: "01-11" }, "words Fog Tides Gulls"],
+    ["words Tides Gulls Fog date", { Tides: "03-01" }, "words Gulls Fog Tides date"],
+    ["Tides Gulls words Fog", { Gulls: "01-19" }, "Tides Gulls words Fog"],
+  ])("beside the source %j follow the new dates %j", (source, days: Record<string, string | undefined>, expected) => {
+    const imported = { ...plan, meetings: meetings.slice(0, 3) };
+    const edited = imported.meetings.map((each) => ({ ...each, day: `2027-${days[each.key] ?? each.day.slice(5)}` }));
+    const rows = tableRows({ ...plan, meetings: edited }, source.split(" ").map(lineOf), imported);
+    expect(rows.map(({ lines }) => lines[0]?.text).join(" ")).toBe(expected);
+  });
 });

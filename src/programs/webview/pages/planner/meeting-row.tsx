@@ -1,12 +1,14 @@
 // The cells of one meeting or day off: its date, its papers, its presenter, and the menu of everything else.
 import type { JSX } from "preact";
+import { memoize } from "#base/maps";
 import { formatCount, upperFirst } from "#base/text";
 import { findPaperId } from "#reading/importer/citations/identifiers";
-import { doubtAboutReading } from "#reading/importer/reading-doubts";
+import { doubtAboutReading, omitsSources } from "#reading/importer/reading-doubts";
 import { lacksTitle, readTypedDate, readTypedPaper } from "#reading/importer/typed-cells";
 import { resolvePaper } from "#reading/papers/identity/resolve-paper";
 import { meetingOn } from "#reading/planner/edit-plan";
 import { attachmentOf, findGuide, findMeeting, isOpen, meetingsAt, plannedMeetings } from "#reading/planner/plan";
+import type { Plan } from "#reading/planner/plan";
 import { candidateBooks, formatDay, formatRowDay } from "#reading/planner/review-plan";
 import { openSlotTitle } from "#reading/model/session";
 import { Button } from "../../ui/button";
@@ -158,10 +160,15 @@ function PaperCell(props: RowProps): JSX.Element {
   );
 }
 
+const isUnsourced = memoize((meetings: Plan["meetings"]) => omitsSources(meetings.flatMap(({ papers }) => papers)));
+
 /** Offers near matches until the row is saved, and shows the other doubts while an import is being checked. */
 function ReadingDoubts({ meeting: { key, papers }, state, actions }: MeetingProps): JSX.Element {
   const doubts = papers.map((paper, index) => {
-    const doubt = state.pending || paper.id === undefined ? doubtAboutReading(paper, papers) : undefined;
+    const doubt =
+      state.pending || paper.id === undefined
+        ? doubtAboutReading(paper, papers, isUnsourced(state.plan.meetings))
+        : undefined;
     if (!doubt || !(doubt.suggestion ?? state.pending)) return null;
     const { text, suggestion } = doubt;
     const confirm = (): void =>

@@ -1,6 +1,7 @@
 // The season's table. While an import is unsaved, each row stands beside the lines that it came from.
 import type { JSX } from "preact";
 import { useLayoutEffect, useMemo, useRef, useState } from "preact/hooks";
+import { guessesOf } from "#reading/importer/guesses";
 import { describeDoubts, describeOtherFields } from "#reading/importer/page";
 import { readGroupPage } from "#reading/importer/read-page";
 import { isProse, type MarkedLine, markLines, unusedIn } from "#reading/importer/marked-source/lines";
@@ -43,13 +44,18 @@ export function Schedule({ state, actions }: PlannerProps): JSX.Element {
   );
   const marks = useMemo(() => marksOf(lines), [lines]);
   const showsSource = page !== undefined && !isHidden;
-  const all = tableRows(plan, showsSource ? lines : []);
+  const all = tableRows(plan, showsSource ? lines : [], pending?.plan);
   const canFilter = showsSource && lines.some(hasMarks);
   const rows = canFilter && isFiltered ? all.filter((row) => row.lines.some(hasMarks)) : all;
   const years = yearStarts(rows);
   // Typing the book's name confirms the import's guess.
   const confirmedBook = plan.book === page?.season.book?.title ? undefined : plan.book.trim();
-  const doubts = page?.sources.map((source) => describeDoubts(source, confirmedBook));
+  const guesses = useMemo(() => (page ? guessesOf(page) : []), [page]);
+  const doubts = page?.sources.map((source, at) => {
+    const own = guesses.flatMap(({ text, sessions }) => (sessions.length === 1 && sessions[0] === at ? text : []));
+    return [describeDoubts(source, confirmedBook) ?? [], own].flat().join(" ");
+  });
+  const sharedGuesses = guesses.flatMap(({ text, sessions }) => (sessions.length > 1 ? text : []));
   const warnings = new Map(pending?.keys.map((key, at) => [key, doubts?.[at]]));
   const fields = page?.sessions.map(describeOtherFields);
   const otherFields = new Map(pending?.keys.map((key, at) => [key, fields?.[at]]));
@@ -85,6 +91,11 @@ export function Schedule({ state, actions }: PlannerProps): JSX.Element {
         )}
       </SourceBar>
       <Alert kind="banner" text={page && describeMisreading(page, lines)} />
+      {sharedGuesses.map((text) => (
+        <p key={text} class="shared-guess">
+          {text}
+        </p>
+      ))}
       {page && state.season !== undefined && <Differences {...{ page, state, actions }} />}
       {all.length > 0 && (
         <table class={showsSource ? "with-source" : ""}>

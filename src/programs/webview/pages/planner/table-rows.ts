@@ -28,8 +28,8 @@ const entriesOf = ({ meetings, daysOff }: Plan): readonly Entry[] =>
     ...meetings.map((meeting) => ({ ...meeting, meeting })),
   ]);
 
-/** Follows the order of the source. An entry that has no line of its own is placed by its date. */
-export function tableRows(plan: Plan, lines: readonly MarkedLine[]): readonly TableRow[] {
+/** Follows the order of the source. An entry without a line, or moved since `imported`, is placed by its date. */
+export function tableRows(plan: Plan, lines: readonly MarkedLine[], imported = plan): readonly TableRow[] {
   const entries = entriesOf(plan);
   const unplaced = new Map(entries.map((entry) => [entry.key, entry]));
   const hasMeetings = lines.some(({ rows }) => rows.length > 0);
@@ -43,10 +43,30 @@ export function tableRows(plan: Plan, lines: readonly MarkedLine[]): readonly Ta
   const byKey = new Map(rows.map((row) => [row.key, row]));
   if (rows.every(({ entry }) => entry))
     return entries.map((entry) => byKey.get(entry.key) ?? { key: entry.key, entry, lines: [] });
-  for (const entry of unplaced.values()) {
-    const later = entry.day === "" ? -1 : rows.findIndex((row) => (row.entry?.day ?? "") > entry.day);
-    const end = rows.findLastIndex((row) => row.entry) + 1 || rows.length;
-    rows.splice(later < 0 ? end : later, 0, { key: entry.key, entry, lines: [] });
+  const importedDays = new Map(imported.meetings.map(({ key, day }) => [key, day]));
+  const moved = entries.filter(({ key, day }) => day !== "" && (importedDays.get(key) ?? day) !== day);
+  const days = rows.flatMap(({ key }) => importedDays.get(key) || []);
+  return placeByDate(rows, new Set([...moved, ...unplaced.values()]), (days[0] ?? "") > (days.at(-1) ?? ""));
+}
+
+/** Inserts each of the `entries` among the other rows, unless its own row is in order already. */
+function placeByDate(source: readonly TableRow[], entries: ReadonlySet<Entry>, isNewestFirst: boolean): TableRow[] {
+  const rows = [...source];
+  const waiting = new Set(entries);
+  const dayOf = ({ entry }: TableRow): string => (entry && !waiting.has(entry) ? entry.day : "");
+  for (const entry of entries) {
+    const follows = (row: TableRow): boolean =>
+      entry.day !== "" && dayOf(row) !== "" && (isNewestFirst ? dayOf(row) < entry.day : dayOf(row) > entry.day);
+    const from = rows.findIndex((row) => row.entry === entry);
+    const next = rows.findIndex(follows);
+    const previous = rows.findLastIndex((row) => dayOf(row) !== "" && !follows(row));
+    if (from <= previous || (next >= 0 && from > next)) {
+      const [row = { key: entry.key, entry, lines: [] }] = from < 0 ? [] : rows.splice(from, 1);
+      const later = rows.findIndex(follows);
+      const end = rows.findLastIndex((each) => each.entry) + 1 || rows.length;
+      rows.splice(later < 0 ? end : later, 0, row);
+    }
+    waiting.delete(entry);
   }
   return rows;
 }

@@ -76,6 +76,7 @@ const banned: readonly Ban[] = [
  */
 const ownPatterns: Readonly<Record<string, string>> = {
   "programs/host/platform/notification-text.ts": "a notification has the editor's link syntax, and is not Markdown",
+  "programs/site/check/leftovers.ts": "notices a private word however the parser would read its link",
   "simulator/lab-kit/guide.ts": "a simulation's text is not Markdown",
   "reading/articles/shortcodes.ts": "a template is expanded before it is Markdown",
   "reading/dates/dated-text.ts": "serves the importer",
@@ -83,7 +84,6 @@ const ownPatterns: Readonly<Record<string, string>> = {
   "reading/publishing/gate.ts": "notices marks however the parser would read their line",
   "reading/publishing/location.ts": "runs in pages, which have no parser",
   "reading/publishing/privacy.ts": "runs in pages, which have no parser",
-  "reading/publishing/public-question.ts": "runs in pages, which have no parser",
   "reading/render/typed-minutes-plugin.ts": "a rule of the parser",
   "reading/meeting/question-files.ts": "turns plain text into Markdown",
   "reading/notes/citation-block.ts": "the notes format, which is read without loading the parser",

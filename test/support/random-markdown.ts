@@ -68,10 +68,6 @@ const indented = (text: string, first: string, rest: string): string =>
     .map((line, at) => ((at === 0 ? first : rest) + line).trimEnd())
     .join("\n");
 
-/** Whether a tag stands outside every item and row, and so withholds all the text around it. */
-const hasBareTag = (nodes: readonly Node[]): boolean =>
-  nodes.some(({ kind, isPrivate }) => isPrivate && kind !== "list" && kind !== "table");
-
 export class Writer {
   readonly #wordsPerLine: number;
   #count = 0;
@@ -97,7 +93,7 @@ export class Writer {
       .trimEnd();
   }
 
-  /** Unless `mayTag` is set, the blocks are written without tags. `isHidden` must be set if they have a bare tag. */
+  /** Unless `mayTag` is set, the blocks are written without tags. */
   blocks(nodes: readonly Node[], isHidden: boolean, mayTag = true): readonly string[] {
     return nodes.flatMap((node) => {
       const text = this.#block(node, isHidden, mayTag);
@@ -113,7 +109,7 @@ export class Writer {
     return points.map(({ isPrivate, style: choice, blocks }, at) => {
       const isFollowUp = at > 0 && choice % 3 === 0;
       const isCovered = isHidden || (isFollowUp && isAboveHidden);
-      const hides = (isAboveHidden = isCovered || isPrivate || hasBareTag(blocks));
+      const hides = (isAboveHidden = isCovered || isPrivate);
       const id = `${prefix}.${at + 1}`;
       const header = `::: point ${id}${isFollowUp ? ` under=${prefix}.${at}` : ""}`;
       const question = this.paragraph(hides, isPrivate, choice);
@@ -134,8 +130,8 @@ export class Writer {
       const heading = isUnderlined ? `${title}\n---` : `${"#".repeat(level)} ${title}`;
       return [
         heading,
-        this.word(hides || hasBareTag(blocks)),
-        ...this.blocks(blocks, hides || hasBareTag(blocks)),
+        this.word(hides),
+        ...this.blocks(blocks, hides),
         ...this.sections(subsections, level + 1, hides),
       ];
     });

@@ -37,7 +37,7 @@ export const cliOptions = {
   "use-sheet": { type: "boolean", help: "Takes the schedule's value wherever the season differs" },
   "dry-run": { type: "boolean", help: "Lists what would become public, and writes nothing" },
   "move-private": { type: "boolean", help: "Moves private text to the members-only folder, instead of publishing" },
-  "undo-move": { type: "boolean", help: "Puts back what --move-private last moved" },
+  "undo-move": { type: "boolean", help: "Puts moved text back in its files" },
   workflow: { type: "boolean", help: "Also writes a workflow that deploys the website to GitHub Pages" },
   "run-simulations": {
     type: "boolean",

@@ -1,12 +1,13 @@
 // `site`: publishes seasons as a static website.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
-import { createInterface } from "node:readline/promises";
 import { audiences } from "#reading/model/session";
+import type { PreparedSite, PublishRequest } from "#programs/site/publishing";
 import { UsageError } from "./arguments";
 import { commandUsage } from "./help";
-import { moveCommand } from "./move-private";
+import { askAbout, moveCommand } from "./move-private";
 import type { OptionValues } from "./options";
+import { isAttended, prompt } from "./prompt";
 
 function printList(heading: string, lines: readonly string[]): void {
   if (lines.length > 0) console.log([heading, ...lines.map((line) => `  - ${line}`), ""].join("\n"));
@@ -19,13 +20,18 @@ function printProgress(done: number, total: number): void {
   if (done % sessionsPerReport === 0) console.error(`Prepared ${done} of ${total} sessions…`);
 }
 
-/** Ctrl+C and Ctrl+D count as a no. */
-async function confirm(question: string): Promise<boolean> {
-  const terminal = createInterface({ input: process.stdin, output: process.stdout, prompt: `${question} [y/N] ` });
-  terminal.prompt();
-  const { value: answer = "" } = (await terminal[Symbol.asyncIterator]().next()) as IteratorResult<string, undefined>;
-  terminal.close();
-  return /^\s*y(?:es)?\s*$/i.test(answer);
+const confirm = async (question: string): Promise<boolean> => /^y(?:es)?$/i.test(await prompt(`${question} [y/N]`));
+
+/** In an interactive terminal, asks about each doubt. An answer edits a file, so the seasons are then read again. */
+async function prepareAsking(request: PublishRequest, mayAsk: boolean): Promise<PreparedSite> {
+  const { DoubtError, prepareSite } = await import("#programs/site/publishing");
+  try {
+    return await prepareSite(request);
+  } catch (error) {
+    const doubt = mayAsk && error instanceof DoubtError && error.doubts[0];
+    if (!doubt || !(await askAbout(doubt))) throw error;
+    return prepareAsking(request, mayAsk);
+  }
 }
 
 export async function siteCommand(options: OptionValues, folders: readonly string[]): Promise<number> {
@@ -36,14 +42,15 @@ export async function siteCommand(options: OptionValues, folders: readonly strin
   if (out === undefined || out === "")
     throw new UsageError(`Name the website's folder with --out.\n${commandUsage("site")}`);
   const publisher = await import("#programs/site/publishing");
-  const { prepareSite, recordAudience, startPreviewServer, workflowPath } = publisher;
-  const site = await prepareSite({
+  const { recordAudience, startPreviewServer, workflowPath } = publisher;
+  const request = {
     folders,
     out,
     audience,
     runsSimulations: options["run-simulations"],
     installation: join(__dirname, ".."),
-  });
+  };
+  const site = await prepareAsking(request, isAttended() && !options["dry-run"]);
   const objection = await publisher.objectionToPages(".", site.audience);
   if (workflow && objection !== undefined) throw new Error(`${objection} Nothing was written.`);
   printList(site.audience === "internal" ? "Goes on the internal site:" : "Will be public:", site.published);
@@ -54,8 +61,7 @@ export async function siteCommand(options: OptionValues, folders: readonly strin
     console.log("Nothing was written.");
     return 0;
   }
-  const isAttended = process.stdin.isTTY && process.stdout.isTTY;
-  if (isAttended && site.unseen.length > 0 && !(await confirm("Include the new text in the website?"))) {
+  if (isAttended() && site.unseen.length > 0 && !(await confirm("Include the new text in the website?"))) {
     console.log("Nothing was written.");
     return 1;
   }

@@ -15,7 +15,7 @@ import { findMeeting } from "#reading/planner/plan";
 import { describeDoubleBookings } from "#reading/planner/review-plan";
 import { passesGate } from "#reading/publishing/gate";
 import { withoutSyntaxComments } from "#reading/publishing/comments";
-import { isPrivateFile } from "#reading/publishing/private-files";
+import { mayBePrivateFile } from "#reading/publishing/private-files";
 import { readSeason } from "#reading/season/read-season";
 import type { Season } from "#reading/model/session";
 import { isSessionFile } from "#reading/session/session-file";
@@ -37,7 +37,7 @@ interface ImportResult {
 }
 
 /** The report may end up in a public build log, so it quotes no file that has private text. */
-const hasPrivateText = (text = ""): boolean => isPrivateFile(text) || !passesGate(text, { hasCall: () => false });
+const hasPrivateText = (text = ""): boolean => mayBePrivateFile(text) || !passesGate(text, { hasCall: () => false });
 
 const privatePlaceholder = "(private text)";
 

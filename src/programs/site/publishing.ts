@@ -4,7 +4,8 @@ export { type PreparedSite, prepareSite, type PublishRequest, type RenderProgres
 export { readFolders } from "./read/read-sources";
 export { recordAudience } from "./write/record-audience";
 export { keepOutOfGit } from "./write/repository";
-export { type MovedText, movePrivateText, undoMove, withBorrowedGuides } from "./compat/move-private-text";
+export { certainMoves, describeMoves, doubtsInSeason, movePrivateText, withBorrowedGuides } from "./move/move";
+export { movedPassages, undoMove } from "./move/restore";
 export type { SiteReport } from "./check/check-site";
-export type { Doubt } from "./check/doubts";
+export { type Doubt, DoubtError, type Move } from "./check/doubts";
 export { objectionToPages, workflowPath, writeWorkflow } from "./write/workflow";

@@ -3,8 +3,8 @@ import { lettersAndDigits } from "#base/text";
 import { shownWords } from "../markdown/inline-model";
 import type { Note } from "../model/note";
 import type { Session } from "../model/session";
-import { passesGate } from "../publishing/gate";
 import { searchedLettersOf, shownTextOf, withheldTest } from "../publishing/withheld-passages";
+import { isPublicRequest, partsNamed } from "./public-request";
 
 /** A reading's title and remarks are about the paper, and may be sent. */
 const ownProseOf = (session: Session): string => shownTextOf({ ...session, title: "", readings: [] });
@@ -21,19 +21,12 @@ export function isOnOwnProse({ target, citation }: Pick<Note, "target" | "citati
   );
 }
 
-/** `tagged` lets no text close its tag. */
-const partsNamed = (tags: string): RegExp => new RegExp(String.raw`^<(${tags})>\n[^]*?\n</\1>$`, "gm");
-
 /** A shorter sentence may occur in a guide or a question by chance. */
 const sentenceLengthMin = 40;
 
-/**
- * Returns whether a request may be sent. The paper, the guides and the simulations may print anything, so the gate
- * reads only the rest. `session` is undefined if it is a guide, or has no prose.
- */
+/** Returns whether a request may be sent. `session` is undefined if it is a guide, or has no prose. */
 export function mayBeSent(request: string, session: Session | undefined): boolean {
-  if (!passesGate(request.replace(partsNamed("paper|menu|related|passage|simulations?|simulator|run"), "")))
-    return false;
+  if (!isPublicRequest({ messages: [{ text: request }] })) return false;
   if (!session) return true;
   const sent = lettersAndDigits(request);
   // The session may itself quote the paper, a guide, its remarks or a simulation.

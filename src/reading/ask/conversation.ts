@@ -16,6 +16,7 @@ import {
   retryable,
   tooSmall,
 } from "./failures";
+import { isPublicRequest } from "./public-request";
 import { replySource } from "./reply-source";
 import { isRequest, tagged } from "./request";
 import {
@@ -55,8 +56,8 @@ type Phase<Progress, Change> =
   | { readonly kind: "idle"; readonly isDismissed?: boolean }
   | { readonly kind: "private" }
   | { readonly kind: "review"; readonly text: string }
-  /** `step` is "saving" while the changes so far are being written. */
-  | { readonly kind: "preparing"; readonly step: "saving" | "loading" }
+  /** `step` is "saving" while the changes so far are being written, and "allowing" while the reader's consent is. */
+  | { readonly kind: "preparing"; readonly step: "saving" | "allowing" | "loading" }
   | { readonly kind: "consent"; readonly task: Task<Progress, Change>; readonly list: ModelList }
   | {
       readonly kind: "copy";
@@ -195,7 +196,7 @@ function transition<P, C>(state: ConversationState<P, C>, event: ConversationEve
       if (phase.kind !== "consent") return [state];
       const allowing = enter(
         { ...state, chosen: event.model, limits: unlimited },
-        { kind: "preparing", step: "loading" },
+        { kind: "preparing", step: "allowing" },
       );
       return [allowing, { kind: "allow", consentKey: phase.task.consentKey, model: event.model }];
     }
@@ -215,7 +216,8 @@ function transition<P, C>(state: ConversationState<P, C>, event: ConversationEve
       return [enter(breakOff(state), { kind: "idle", isDismissed: phase.kind === "failed" })];
     case "subjectChanged":
       if (phase.kind === "review") return [enter(state, { kind: "idle" })];
-      // The request that waits to be copied may have become private.
+      // A request that is being gathered, or that waits to be copied, may have become private.
+      if (phase.kind === "preparing" && phase.step === "loading") return [prepare(state, route)];
       return [phase.kind === "copy" ? prepare(state, route === "copy" ? route : "choose") : state];
     case "modelsChanged":
       return phase.kind === "copy" && route !== "copy"
@@ -272,6 +274,7 @@ function proceed<P, C>(before: ConversationState<P, C>, task: Prepared<P, C>, li
   if (model && !needsWarning) {
     const exchange = task.exchange(limitsOf(model, state.limits));
     if (!exchange) return [fail(state, tooSmall(model.name))];
+    if (!isPublicRequest(exchange.request)) return [enter(state, { kind: "private" })];
     return [
       enter(state, { kind: "writing", exchange, model: model.name, text: "" }),
       { kind: "send", consentKey: task.consentKey, model: model.id, request: exchange.request },
@@ -280,6 +283,7 @@ function proceed<P, C>(before: ConversationState<P, C>, task: Prepared<P, C>, li
   if (list.models.length > 0) return [enter(state, { kind: "consent", task, list })];
   const exchange = task.exchange({ room: Infinity, takesPictures: false });
   if (!exchange) return [fail(state, retryable("This PDF has no pages to send."))];
+  if (!isPublicRequest(exchange.request)) return [enter(state, { kind: "private" })];
   const messages = exchange.request.messages.map(({ role, text }) =>
     role === "user" ? text : tagged("your-reply", text),
   );

@@ -4,7 +4,7 @@ import { splitIntoLines } from "#reading/markdown/block-model";
 import type { LineDoubt } from "#reading/model/doubt";
 import { describeDoubt, findDoubts } from "#reading/publishing/gate";
 import { hasPrivateTag } from "#reading/publishing/privacy";
-import { isPrivateFile } from "#reading/publishing/private-files";
+import { mayBePrivateFile } from "#reading/publishing/private-files";
 import type { GroupPage } from "./page";
 import { readGroupPage } from "./read-page";
 
@@ -19,7 +19,7 @@ export function publicSource(written: string, file: string): PublicSource {
   const lines = splitIntoLines(written);
   const count = (some: readonly string[]): number => some.filter((line) => line.trim() !== "").length;
   // In Jekyll's themes, "share: false" only hides the buttons for social media.
-  const isPrivate = isPrivateFile(written.replace(/^(?:share|builder|published):.*/gm, ""));
+  const isPrivate = mayBePrivateFile(written.replace(/^(?:share|builder|published):.*/gm, ""));
   if (!isPrivate && !hasPrivateTag(written) && !/%%|<!--/.test(written)) return { text: written, privateLines: 0 };
   const json = withoutPrivateElements(written);
   if (json) return json;

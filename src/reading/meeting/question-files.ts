@@ -2,6 +2,7 @@
 // never change the same file, and need no shared counter for their ids.
 import { collapseWhitespace } from "#base/text";
 import { escapeMarkdown } from "../markdown/text-as-markdown";
+import { publicComment, withoutPublicMarks } from "../publishing/gate";
 import { publicQuestion } from "../publishing/public-question";
 import { escapeAuthor, pointIdPrefix } from "../model/point-header";
 import type { SessionFile } from "../session/session-file";
@@ -70,7 +71,9 @@ export function newQuestionFiles(
       const by = escapeAuthor(collapseWhitespace(question.by));
       const lines = [
         `::: point ${id}${by === "" ? "" : ` by="${by}"`}`,
-        asParagraph(question.text),
+        // The member's answer to a doubt has to stay a comment.
+        asParagraph(withoutPublicMarks(question.text)) +
+          (question.text.includes(publicComment) ? ` ${publicComment}` : ""),
         ...(question.passage ? ["", ...asQuotation(question.passage)] : []),
         ...(question.lab ? ["", `[Try it](${question.lab})`] : []),
         ":::",

@@ -3,7 +3,7 @@
 import { stringOrEmpty } from "#base/json";
 import { isConflictCopy, isMarkedAsCopyOf, isNamedAsCopyOf } from "../conflict-copies";
 import { isPrivateNote } from "../publishing/privacy";
-import { isPrivateFile } from "../publishing/private-files";
+import { mayBePrivateFile } from "../publishing/private-files";
 import {
   anchoredNoteIds,
   anchorOf,
@@ -49,7 +49,7 @@ export const isVersionOf = (one: Note, other: Note): boolean =>
 /** Marks the notes that are private in a copy. */
 export function withPrivacyOfCopies(notes: readonly Note[], copies: readonly MembersFile[]): readonly Note[] {
   if (copies.length === 0) return notes;
-  const isWhollyPrivate = copies.some(({ markdown }) => isPrivateFile(markdown));
+  const isWhollyPrivate = copies.some(({ markdown }) => mayBePrivateFile(markdown));
   const versions = copies.flatMap((copy) => copy.notes);
   const isCovered = (note: Note): boolean => versions.some((each) => isVersionOf(each, note) && isPrivateNote(each));
   return notes.map((note) =>

@@ -5,7 +5,7 @@ import { findFrontMatter } from "../markdown/front-matter";
 import type { Note } from "../model/note";
 import { findComments, withoutComments } from "../publishing/comments";
 import { hasCommentMark, hasPrivateTag, withoutPrivateTags } from "../publishing/privacy";
-import { isPrivateFile } from "../publishing/private-files";
+import { mayBePrivateFile } from "../publishing/private-files";
 import { opensRange, tagsHeading } from "../publishing/wide-marks";
 import { frontMatterIn } from "./front-matter";
 import { splitLead } from "./note-line";
@@ -90,7 +90,7 @@ interface Covers {
 
 export function coversIn(file: NotesFile, markdown: string): Covers {
   const { parts } = file;
-  const cover = isPrivateFile(markdown) ? "file" : isHeldBack(file, markdown) ? "other mark" : undefined;
+  const cover = mayBePrivateFile(markdown) ? "file" : isHeldBack(file, markdown) ? "other mark" : undefined;
   // A note's fields lack the rest of its label and of its attribution.
   const hasHiddenComment = ({ title, passage, cited }: NoteBlock): boolean =>
     findComments(withLineFeeds(title + passage + cited)).some(({ isClosed }) => isClosed);

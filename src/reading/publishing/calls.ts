@@ -16,7 +16,7 @@ export const callService = new RegExp(
 );
 
 /** Without a colon, only a word with a digit is taken for the value. */
-export const beforeValue = String.raw`[*_]*(?:\s*[:=][*_]*\s*|[ \t]*(?:\||\bis\b)?[ \t]*(?=[*_"“\x60]*\w*\d))`;
+const beforeValue = String.raw`[*_]*(?:\s*[:=][*_]*\s*|[ \t]*(?:\||\bis\b)?[ \t]*(?=[*_"“\x60]*\w*\d))`;
 
 const anyOf = (...patterns: readonly string[]): RegExp => new RegExp(patterns.join("|"), "im");
 
@@ -40,7 +40,7 @@ const suspectedDetail = anyOf(
   String.raw`(?:discord\.gg|discord\.com/invite)/`,
   String.raw`${secretLabel}[*_]*:[*_ \t]*(?!(?:string|number|boolean|true|false)\b)[^\s*_]\S*(?:[.,;!)]|[ \t]*$)(?!\S)`,
   String.raw`^[ \t*_>+-]*${secretLabel}[*_]*:[*_ \t]*(?!(?:string|number|boolean|true|false)\b|an? [a-z]+ [a-z])[^\s*_]`,
-  String.raw`${secretLabel}\b${beforeValue}\W{0,3}(?:[a-z]+\d\w*|\d{4}\w*)\b(?! (?!at|for|on|to|and|or|if)[a-z])`,
+  String.raw`(?<!\b(?:common|popular|default|weak) )${secretLabel}\b${beforeValue}\W{0,3}(?:[a-z]+\d\w*|\d{4}\w*)\b(?! (?!at|for|on|to|and|or|if)[a-z])`,
 );
 
 /** Beside a link, these words announce a call on any service. */
@@ -48,6 +48,7 @@ const joining = anyOf(
   String.raw`\b(?:join(?:ing)?|attend|dial in(?:to)?)\b[^.!?\n]{0,40}\b(?:(?<!(?:procedure|system|function|method) )call|meeting|online|remotely|virtually|video|zoom|teams|jitsi|webex)\b`,
   String.raw`(?:(?:^\W*|[.!?:] )join(?: us)?|\bjoin us|\bwe meet(?: online)?|\b(?:the|our) call(?: is| will be)?)(?: (?:at|on|via|here))?:? (?:<?https?:|\[)`,
   String.raw`\b(?:(?:call|meeting|zoom) (?:link|url)|video ?(?:call|link):|dial[ -]in\b)|^\W*(?:video )?call[*_]*:`,
+  String.raw`\b(?:jitsi|zoom|teams|webex|google meet|bigbluebutton|bbb|whereby|skype)[*_]*:[*_]* *(?:<?https?:|\[)`,
 );
 
 const isInvitation = (line: string): boolean => joining.test(line) && withoutMaps(line).search(anyUrl) >= 0;
@@ -67,20 +68,11 @@ export const plain = (text: string, ask: string | undefined): string =>
 
 const withoutSchemeOrQuery = (url: string): string => url.replace(/^[\w+.-]+:\/\//, "").replace(/\/*(?:[?#].*)?$/, "");
 
-interface CallPatterns {
-  /** A join URL. */
-  readonly service: RegExp;
-  /** Whatever can only be part of an invitation. */
-  readonly detail: RegExp;
-  /** The source of a pattern for the label of a code or a meeting's number. */
-  readonly label: string;
-}
-
 /** Returns patterns for the meeting numbers and codes in a line about a call. A short code may recur by chance. */
-function codesIn(line: string, isLocation: boolean, { service, label }: CallPatterns): readonly string[] {
-  const labelledValue = new RegExp(String.raw`${label}${beforeValue}\W*(\d[\d -]*\d\b|\w+)`, "gi");
+function codesIn(line: string, isLocation: boolean): readonly string[] {
+  const labelledValue = new RegExp(String.raw`${credentialLabel}${beforeValue}\W*(\d[\d -]*\d\b|\w+)`, "gi");
   const values = [...line.matchAll(labelledValue)].map(([, value = ""]) => value);
-  const paths = (line.match(anyUrl) ?? []).filter((url) => service.test(url)).map(withoutSchemeOrQuery);
+  const paths = (line.match(anyUrl) ?? []).filter((url) => callService.test(url)).map(withoutSchemeOrQuery);
   const numbers = [...paths, ...values, isLocation ? line : ""].flatMap(
     (each) => each.match(/(?<!\d)\d{3}[ -]?\d{3,4}[ -]?\d{3,4}(?!\d)/g) ?? [],
   );
@@ -99,31 +91,19 @@ export type CallTest = (text: string) => boolean;
  * in them, and beside the calls in `texts`, are recognised without their labels too. `ask` is the address for
  * questions, which is published on purpose.
  */
-export const definiteCallTest = (locations: readonly string[], texts: readonly string[], ask?: string): CallTest =>
-  callTestWith(
-    { service: callService, detail: callDetail, label: credentialLabel },
-    locations.map(withoutMaps),
-    texts,
-    ask,
-  );
-
-export function callTestWith(
-  patterns: CallPatterns,
-  calls: readonly string[],
-  texts: readonly string[],
-  ask?: string,
-): CallTest {
+export function definiteCallTest(locations: readonly string[], texts: readonly string[], ask?: string): CallTest {
+  const calls = locations.map(withoutMaps);
   const urls = calls.flatMap((each) => each.match(anyUrl) ?? []).map(withoutSchemeOrQuery);
-  const lines = texts.flatMap((text) => plain(text, ask).split("\n")).filter((line) => patterns.detail.test(line));
+  const lines = texts.flatMap((text) => plain(text, ask).split("\n")).filter((line) => callDetail.test(line));
   const known = [
     ...urls.filter(Boolean).map((url) => escapeRegExp(url) + (url.includes("/") ? "" : String.raw`(?!/\w)`)),
-    ...calls.flatMap((call) => codesIn(call, true, patterns)),
-    ...lines.flatMap((line) => codesIn(line, false, patterns)),
+    ...calls.flatMap((call) => codesIn(call, true)),
+    ...lines.flatMap((line) => codesIn(line, false)),
   ];
   const knownDetail = anyOf(String.raw`(?<![a-z\d]|\d\.)(?:${[...new Set(known), "(?!)"].join("|")})(?![a-z\d])`);
   return (text) => {
     const words = plain(text, ask);
-    return patterns.detail.test(words) || knownDetail.test(words);
+    return callDetail.test(words) || knownDetail.test(words);
   };
 }
 

@@ -29,6 +29,19 @@ const syntaxComment =
 const claimComment =
   /^([ \t]*[-*+] \[[ xX]\] (?:(?!<!--|%%).)*?)[ \t]*<!-- (?:shows|never|value):(?:(?!-->|%%).)*-->[ \t]*$/gm;
 
+/** The directives of linters, formatters and site generators. Each has a fixed wording, so it hides no prose. */
+const directive = new RegExp(
+  String.raw`<!--\s*(?:${[
+    String.raw`/?(?:toc|tocstop|more|truncate|end ?toc|no ?toc|omit (?:in|from) toc|(?:vim-)?markdown-toc(?: GFM)?|mdformat-toc (?:start|end)[ \w=-]*)`,
+    String.raw`(?:markdownlint|textlint|markdown-link-check|lint|prettier|oxfmt|dprint|deno-fmt|alex|cspell|spell-?checker|vale|ltex)[ :-]+(?:disable|enable|ignore|restore|capture|on|off)(?:-(?:next|line|file|start|end))*(?: +(?:MD\d+|[a-z\d]+(?:-[a-z\d]+)+),?)*`,
+    String.raw`(?:START|END) doctoc generated TOC please keep comment here to allow auto update|DON'T EDIT THIS SECTION, INSTEAD RE-RUN doctoc TO UPDATE`,
+    "",
+  ].join("|")})\s*-->`,
+  "gi",
+);
+
+export const withoutDirectives = (markdown: string): string => markdown.replace(directive, "");
+
 export const withoutSyntaxComments = (markdown: string): string =>
   markdown.replace(syntaxComment, "").replace(claimComment, "$1");
 
@@ -101,10 +114,23 @@ export function spansOutside(text: string, removed: readonly Span[]): readonly S
   return [...spans, { from: at, to: text.length }];
 }
 
-const withoutSpans = (text: string, removed: readonly Span[]): string =>
+export const withoutSpans = (text: string, removed: readonly Span[]): string =>
   spansOutside(text, removed)
     .map(({ from, to }) => text.slice(from, to))
     .join("");
+
+/** No renderer shows a diagram's comments, so a way out drops them. Every line keeps its number. */
+export function withoutDiagramComments(markdown: string): string {
+  if (!markdown.includes("%%") || !/mermaid/i.test(markdown)) return markdown;
+  const diagrams = allBlocks(readIntendedBlocks(markdown)).filter(
+    (each) => each.kind === "fence" && isDiagram(each.info),
+  );
+  const isInDiagram = (line: number): boolean => diagrams.some(({ start, end }) => start <= line && line < end);
+  return markdown
+    .split(/(?<=\n|\r(?!\n))/)
+    .map((text, line) => (isInDiagram(line) ? text.replace(diagramComment, "") : text))
+    .join("");
+}
 
 export function withoutComments(markdown: string, endAt?: CommentEnd): string {
   if (!mayHaveComment(markdown)) return markdown;

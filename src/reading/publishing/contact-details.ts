@@ -1,6 +1,8 @@
 // Finds details that rarely belong on a public website: email addresses, telephone numbers and internal links.
 
 const email = /[\w.+'-]{1,64}@[\w-]+(?:\.[\w-]+)+/g;
+/** A group publishes its own address on purpose. */
+const listAddress = /^(?:[\w.+-]*[.-])?(?:group|club|seminar)@|@(?:lists\.|googlegroups\.com$|groups\.io$)/i;
 const url = /https?:\/\/([^\s/:?#)\]>]+)[^\s)\]>]*/gi;
 const internalHost =
   /^(?!localhost$)[^.]+$|^(?:wiki|intranet|confluence|jira|10|192\.168)\.(?!.*\.org$)|(?:^|\.)(?:internal|corp|local|lan|intra)(?:\.|$)|(?:atlassian\.net|sharepoint\.com|notion\.so|(?<!^join\.)slack\.com)$/i;
@@ -14,6 +16,6 @@ export function findContactDetails(text: string): readonly string[] {
     internalHost.test(host) || sharedDocument.test(link) ? link : [],
   );
   const rest = text.replace(url, " ").replace(/\b\d\d?[/-]\d\d?[/-]\d{4}\b/g, "…");
-  const addresses = rest.includes("@") ? (rest.match(email) ?? []) : [];
+  const addresses = rest.includes("@") ? (rest.match(email) ?? []).filter((each) => !listAddress.test(each)) : [];
   return [...new Set([...addresses, ...(rest.match(telephone) ?? []), ...links])];
 }

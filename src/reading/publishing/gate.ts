@@ -4,13 +4,14 @@ import { lettersAndDigits } from "#base/text";
 import { allBlocks, linesOfBlock, readIntendedBlocks, splitIntoLines } from "../markdown/block-model";
 import { findFrontMatter } from "../markdown/front-matter";
 import { linesWithoutCode } from "../markdown/inline-model";
-import { isDiagram } from "../markdown/shading-plugin";
+import { diagramComment, isDiagram } from "../markdown/shading-plugin";
 import type { DoubtKind, FileDoubt, LineDoubt } from "../model/doubt";
 import { type CallTest, callTest } from "./calls";
-import { withoutSyntaxComments } from "./comments";
+import { withoutDirectives, withoutSyntaxComments } from "./comments";
 import { findContactDetails } from "./contact-details";
 import { hasPrivateLabel, looksLikeMinutes } from "./labels";
-import { hasPrivateTag, withoutPrivateTags } from "./privacy";
+import { hasCommentMark, hasPrivateTag, type Public, withoutPrivateTags } from "./privacy";
+import { privateAmongTags } from "./private-files";
 
 export interface GateRules {
   /** Set for text that is not Markdown, such as a PDF's, a CSV file or source code. Comments are not looked for. */
@@ -22,6 +23,8 @@ export interface GateRules {
   readonly withholdsMinutes?: boolean;
   /** Set for a website. Members may see the calls in the lines that an import has kept. */
   readonly checksImportedLines?: boolean;
+  /** Set by a way out that applies `withoutDiagramComments`. */
+  readonly omitsDiagramComments?: boolean;
   /** From `taggedLinesIn`. */
   readonly taggedLines?: ReadonlySet<string>;
 }
@@ -32,8 +35,14 @@ const publicMark = /\s*<!-- *public *-->|\s# public\s*$/g;
 
 export const withoutPublicMarks = (text: string): string => text.replace(/ ?<!-- *public *-->/g, "");
 
-/** Some authors hide an aside in a link's definition. */
-const commentMark = /(?<!\\)(?:<!--|%%)|^\s*\[(?:\/\/|comment)\]:|^\s*\[[^\]]*\]:\s*(?:#|<>)\s+["'(]/;
+/** A comment that has been answered as public, or a mark that is escaped. */
+const clearedComment = /<!-- *public *-->(?:<!--.*?(?:-->|$)|%%.*?(?:%%|$)|\[.*)|\\(?:<!--|%%)/g;
+
+/** Answers a line's comments. A mark at the end of the line would also clear any comment that is added later. */
+export const withPublicComments = (line: string): string =>
+  /<!--|%%/.test(line)
+    ? line.replace(/(?:<!-- *public *-->)?(<!--(?! *public *-->).*?(?:-->|$)|%%.*?(?:%%|$))/g, `${publicComment}$1`)
+    : line.replace("[", `${publicComment}[`);
 
 /** In a sentence, these are a mention in backticks or a link's anchor. In code, an identifier or a comment on a key. */
 const mentionInProse =
@@ -43,8 +52,16 @@ const mentionInCode = /#private(?:[A-Z]|[ _-]?keys?\b| *[=;])|(?<=\bthis\.)#priv
 /** These fields say where a group meets, and the website treats them apart from text. */
 const locationField = /^["']?(?:where|call|id|site|ask)["']?\s*:.*(?:\n[ \t].*)*/gm;
 
+const tagsField = /^["']?tags?["']?\s*:.*(?:\r?\n(?:[ \t#\]-].*)?)*/gim;
+
 /** These fences hold prose, which a page shows. */
 const proseFence = /^(?:page|lab|figure|ad-)/;
+
+/** Whether a fence with this info string holds code, in which even a tag may be innocent. */
+export const isListing = (info: string): boolean => !proseFence.test(info) && !isDiagram(info);
+
+/** In TeX, this starts a comment, unless it was meant as a percentage or a remainder. */
+const formulaComment = /(?<![\\\d])%(?=\s*\p{L}{2})/u;
 
 const knownCall = callTest([], []);
 
@@ -52,20 +69,23 @@ interface Line {
   readonly text: string;
   /** The line without its code. Empty in a listing. */
   readonly prose: string;
-  readonly place: "text" | "field" | "location" | "code";
+  readonly place: "text" | "field" | "tags" | "location" | "code";
+  /** Set in a listing that names its language, where a password is an example. */
+  readonly isProgram?: boolean;
   readonly isAnswered: boolean;
 }
 
 /** A listing cannot hold the answer, so it takes the one on the line above it. */
-function markdownLines(source: string, checksImportedLines = false): readonly Line[] {
+function markdownLines(source: string, { checksImportedLines, omitsDiagramComments }: GateRules): readonly Line[] {
   const { bodyOffset = 0, bodyLine = 0 } = findFrontMatter(source) ?? {};
   const body = source.slice(bodyOffset);
   const lines = splitIntoLines(source);
   const blocks = /[`~$]/.test(body) ? readIntendedBlocks(body) : undefined;
   const prose = [...lines.slice(0, bodyLine), ...(blocks ? linesWithoutCode(body, blocks) : lines.slice(bodyLine))];
-  const fields = splitIntoLines(
-    source.slice(0, bodyOffset).replace(locationField, (field) => field.replace(/.+/g, "")),
+  const [fields = [], untagged = []] = [locationField, tagsField].map((omitted) =>
+    splitIntoLines(source.slice(0, bodyOffset).replace(omitted, (field) => field.replace(/.+/g, ""))),
   );
+  const programs = new Set<number>();
   const code = new Set<number>();
   const answered = new Set<number>();
   const imported = new Set<number>();
@@ -76,20 +96,26 @@ function markdownLines(source: string, checksImportedLines = false): readonly Li
       const line = lines[at] ?? "";
       if (isAnswered) answered.add(at);
       if (block.kind === "fence" && block.info === "page" && !checksImportedLines) imported.add(at);
-      if (block.kind !== "fence") prose[at] = line.replace(/(?<!\\)%(?=\s*\w)/, "%%");
-      else if (proseFence.test(block.info)) prose[at] = line;
-      else if (isDiagram(block.info)) prose[at] = /(?<!\})%%(?!\{)/.test(line) ? "%%" : "";
-      else code.add(at);
+      if (block.kind !== "fence") prose[at] = isAnswered ? "" : line.replace(formulaComment, "%%");
+      else if (proseFence.test(block.info)) prose[at] = isAnswered ? "" : line;
+      else if (isDiagram(block.info)) {
+        const [comment = ""] = line.match(diagramComment) ?? [];
+        // A comment that speaks of privacy may be about the whole diagram.
+        prose[at] = isAnswered ? "" : omitsDiagramComments ? comment.slice(2).trim() : comment;
+      } else code.add(at);
+      if (block.kind === "fence" && code.has(at) && !/^(?:$|te?xt|plain|md|markdown)/i.test(block.info))
+        programs.add(at);
     }
   }
   const placeOf = (text: string, at: number): Line["place"] => {
-    if (at < bodyLine) return fields[at] === text ? "field" : "location";
+    if (at < bodyLine) return untagged[at] !== text ? "tags" : fields[at] === text ? "field" : "location";
     return code.has(at) ? "code" : imported.has(at) ? "location" : "text";
   };
   return lines.map((text, at) => ({
     text,
     prose: prose[at] ?? "",
     place: placeOf(text, at),
+    isProgram: programs.has(at),
     isAnswered: answered.has(at) || text.search(publicMark) >= 0,
   }));
 }
@@ -107,23 +133,29 @@ function repeats(text: string, taggedLines: ReadonlySet<string>): boolean {
   );
 }
 
-/** An answer settles a guess. A tag or a comment is no guess, except in a listing. */
-function doubtAbout({ text, prose, place, isAnswered }: Line, rules: GateRules): DoubtKind | undefined {
+/** The list of marks. `<!-- public -->` at the end of a line clears a guess, but not a tag or a comment. */
+function doubtAbout({ text, prose, place, isProgram, isAnswered }: Line, rules: GateRules): DoubtKind | undefined {
   const { isPlain, hasCall = knownCall, contacts, withholdsMinutes, taggedLines } = rules;
   if (text.trim() === "" || (isAnswered && place === "code")) return undefined;
   if (hasPrivateTag(text.replace(place === "code" ? mentionInCode : mentionInProse, ""))) return "tag";
-  if (!isPlain && commentMark.test(withoutSyntaxComments(prose.replace(publicMark, "")))) return "comment";
+  const uncleared = prose.replace(clearedComment, "").replace(publicMark, "");
+  if (!isPlain && hasCommentMark(withoutDirectives(withoutSyntaxComments(uncleared)))) return "comment";
   if (isAnswered) return undefined;
-  if (hasPrivateLabel(prose, place === "field")) return "label";
+  if (
+    place === "tags"
+      ? privateAmongTags.test(text) || hasPrivateLabel(prose, false)
+      : hasPrivateLabel(prose, place === "field")
+  )
+    return "label";
   if (place === "location") return undefined;
-  if (hasCall(text)) return "call";
+  if (hasCall(isProgram ? text.replace(/password|passphrase/gi, "") : text)) return "call";
   if (taggedLines && repeats(text, taggedLines)) return "repeat";
   if (withholdsMinutes && place === "text" && looksLikeMinutes(decodeHTML(prose))) return "minutes";
   return contacts && findContactDetails(prose).some((each) => !contacts.includes(each)) ? "contact" : undefined;
 }
 
 export function findDoubts(text: string, rules: GateRules = {}): readonly LineDoubt[] {
-  const lines = rules.isPlain ? splitIntoLines(text).map(plainLine) : markdownLines(text, rules.checksImportedLines);
+  const lines = rules.isPlain ? splitIntoLines(text).map(plainLine) : markdownLines(text, rules);
   return lines.flatMap((each, line) => {
     const kind = doubtAbout(each, rules);
     return kind === undefined ? [] : { line, kind };
@@ -134,7 +166,9 @@ export function findDoubts(text: string, rules: GateRules = {}): readonly LineDo
 export const doubtsInYaml = (yaml: string): readonly LineDoubt[] =>
   findDoubts(`---\n${yaml.replace(/^---/gm, "")}\n---\n`).map(({ line, kind }) => ({ line: line - 1, kind }));
 
-export const passesGate = (text: string, rules?: GateRules): boolean => findDoubts(text, rules).length === 0;
+/** Makes a text public. A way out calls this on the very text that it is about to send. */
+export const passesGate = (text: string, rules?: GateRules): text is Public<string> =>
+  findDoubts(text, rules).length === 0;
 
 /** A shorter line may recur by chance. */
 const lineLettersMin = 12;

@@ -9,11 +9,14 @@ const titlePattern =
 
 const titleOf = (line: string): string => titlePattern.exec(line)?.slice(1).join("").trim() ?? "";
 
-const restricted = String.raw`private|confidential|(?:internal|members|organi[sz]ers|facilitators|staff)[ -]only`;
+const insiders = "members|organi[sz]ers|facilitators|staff";
+const restricted = String.raw`private|confidential|(?:internal|${insiders}|for (?:me|us))[ -]only|(?:just|only) for (?:me|us|(?:the )?(?:${insiders}))|not public`;
 
 /** “Private” also starts the subjects of papers, such as private keys and confidential computing. */
+export const paperSubject = String.raw`key|cloud|blockchain|network|comput(?:ing|ation)|inference|learning|aggregation|messaging|ledger|transaction|information[ _-]?retrieval|set[ _-]?intersection`;
+
 const privateTitle = new RegExp(
-  String.raw`\b(?:${restricted})\b(?![ -]\p{L})|\b(?:private|confidential|internal) (?:notes?|comments?|matters|remarks|discussion)\b|^\W*(?:private|confidential) (?!(?:key|cloud|blockchain|network|computing|inference|learning|aggregation|messaging|memory|cache|state|variable|field|channel|log|subnet|link|data|chain|ledger|IP)s?\b)\p{L}+\P{L}*$`,
+  String.raw`\b(?:${restricted})\b(?![ -]\p{L})|\b(?:private|confidential|internal) (?:notes?|comments?|matters|remarks|discussion)\b|^\W*(?:private|confidential) (?!(?:${paperSubject}|memory|cache|state|variable|field|channel|log|subnet|link|data|chain|IP|VM)s?\b)\p{L}+\P{L}*$`,
   "iu",
 );
 
@@ -32,6 +35,7 @@ const otherMarks = [
   /\b(?:off[ -]the[ -]record(?! messag)|eyes only|(?:remove|delete)(?: this)? before (?:post|publish|shar)ing)\b/i,
   // A bracket that opens with a label, and a table's or a spreadsheet's column.
   /\[(?:private|confidential|internal):|(?:^|[,;\t|])\s*"?(?:private|confidential|internal)[ _-](?:notes?|comments?|remarks)"?\s*(?:[,;\t|]|$)/i,
+  /\|[^|]*\(internal\)\s*\|/i,
   // Comments from Word, CriticMarkup and Google Docs.
   /\]\{\.comment-start\b|\{>>|^\\?\[[a-z]{1,2}\\?\]\p{Lu}/u,
   new RegExp(
@@ -40,8 +44,9 @@ const otherMarks = [
   ),
   /\[\[(?:private\/|secret\]\])|\[!secret\]|(?<!\w)@private\b|class="private"|#\+begin_comment|🔒|＃private|\bprivate#(?!\w)|\S\s+#\s+private\W*$/iu,
   /^\W*(?:status|visibility|access|privacy|tags?)\W(?:.*,)?\W*(?:private|confidential|draft)\W*(?:,|$)|^\W*draft\W+(?:true|yes)\b|\b(?:publish|share)::\s*(?:false|no)\b/i,
-  // With a subject, this describes a paper's authors, and with such an object a protocol.
-  /(?<!\b(?:they|authors|we) )\b(?:do not|don['’]t) publish\b(?! an? (?:result|value|message|event|update)\b)|\bnot for (?:publication|distribution|circulation|sharing|the (?:web)?site)\b/i,
+  // An imperative. With a subject, these words describe a paper's authors, and with such an object a protocol.
+  /(?<!\b(?!(?:please|so|but|and|organi[sz]ers)\b)(?:[a-z]+s|they|we) )\b(?:do not|don['’]t) publish\b(?! an? (?:result|value|message|event|update)\b)/i,
+  /\bnot for (?:publication|distribution|circulation|sharing|the (?:web)?site)\b|\b(?:(?:do not|don['’]t) (?:put|post)(?: \w+){0,4} on|(?:keep|leave)(?: \w+){0,4} off) the (?:public )?(?:web ?)?site\b/i,
   // Word processors escape a comment's marks, or turn its hyphens into a dash.
   /\\<\\?!\\?-\\?-|<\\!--|\\%\\%|<!\s?[–—]/,
   /<\w[^<>]*(?:display:\s*none|\shidden[\s>])/i,
@@ -55,8 +60,14 @@ const hasMistypedTag = (text: string): boolean =>
 const privateProperty =
   /^[\s-]*["']?(?:private["']?\s*:\s*["']?(?:true|yes)|tags?["']?\s*:.*\bprivate\b|private["']?\s*$)|[{,]\s*["']?(?:private["']?\s*:|tags?["']?\s*:\s*(?:\[[^\]]*|["']?)\bprivate\b)/i;
 
+/** A field that we do not know, but by which its author seems to restrict the file. */
+const restrictingProperty = new RegExp(
+  String.raw`^(?:internal|hidden|unlisted|restricted|(?:${insiders})[_-]?only)\s*:\W*(?:true|yes)|^(?!audience\W*internal\W*$)(?:audience|visibility|access|status)\s*:\W*(?:internal|hidden|unlisted|restricted|private|${insiders})`,
+  "i",
+);
+
 export const hasPrivateLabel = (line: string, isField: boolean): boolean =>
-  (isField && privateProperty.test(line)) ||
+  (isField && (privateProperty.test(line) || restrictingProperty.test(line))) ||
   saysPrivate(titleOf(line)) ||
   hasMistypedTag(line) ||
   otherMarks.some((mark) => mark.test(line));

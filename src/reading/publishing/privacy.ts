@@ -30,9 +30,16 @@ export const hasPrivateTag = (text: string): boolean => /private|public::/i.test
 
 export const withoutPrivateTags = (text: string): string => text.split(privateTag).join("");
 
+/** Opens or closes a comment. Some authors hide an aside in a link's definition. */
+const commentMark =
+  /<!--(?! *public *-->)|%%|^[ \t]*\[(?:\/\/|comment)\]:|^[ \t]*\[[^\]\n]*\]:[ \t]*(?:#|<>)[ \t]+["'(]/m;
+
+/** Needs no parser, so a comment's mark counts even in code, as the tag does. */
+export const hasCommentMark = (text: string): boolean => commentMark.test(text);
+
 /** A quick test. A text that fails it has nothing to withhold. */
 export const hasPrivateMarks = (text: string): boolean =>
-  hasPrivateTag(text) || text.includes("<!--") || text.includes("%%") || hasNoteLink(text);
+  hasPrivateTag(text) || hasCommentMark(text) || hasNoteLink(text);
 
 /** Returns a test for the lines tagged #private that `known` lacks. Markup and punctuation are ignored. */
 export function newPrivateLineTest(known: string): (line: string) => boolean {
@@ -58,9 +65,6 @@ export const publicSeason = memoize((season: Season): PublicSeason => {
   const sessions: Season["sessions"] = season.sessions.filter(({ isPrivate }) => !isPrivate).map(publicSession);
   return { ...(season.publicVersion ?? season), sessions } as PublicSeason;
 });
-
-/** Needs no parser, so a comment's mark counts even in code, as the tag does. */
-export const hasCommentMark = (text: string): boolean => /%%|<!--|^[ \t]*\[(?:\/\/|comment)\]:/m.test(text);
 
 type NoteText = Pick<Note, "body" | "target" | "citation" | "coveredBy">;
 

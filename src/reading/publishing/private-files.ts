@@ -1,14 +1,14 @@
 // Decides whether a file is private as a whole. Such a file is left out, whereas any other mark stops the way out.
 import { findFrontMatter } from "../markdown/front-matter";
+import { paperSubject } from "./labels";
 import { hasPrivateTag } from "./privacy";
 
-/** Any level of a nested tag counts, and so does "private-notes". Only a few common keywords of papers are exempt. */
-export const privateAmongTags =
-  /(?<![\p{L}\p{N}_-])private(?![_-]?(?:information[_-]?retrieval|set[_-]?intersection|key|cloud|blockchain|inference|learning|computation|aggregation))/iu;
+/** A guess: any tag that starts with "private", such as "private-notes", unless it names a paper's subject. */
+export const privateAmongTags = new RegExp(String.raw`(?<![\p{L}\p{N}_-])private(?![ _-]?(?:${paperSubject}))`, "iu");
 
 /** The properties by which vaults and site generators hold a page back, with the values that do so. */
 const holdingValues = [
-  ["tags?", privateAmongTags],
+  ["tags?", /(?<![\p{L}\p{N}_-])private(?=["']?\s*(?:[,/\]#]|$))/imu],
   [
     "status|visibility|access|privacy|sharing|classification|type|category|categories|tags?",
     /(?:^|[,\n#])\P{L}*(?:private|confidential)\P{L}*(?:[,\n#]|$)/iu,
@@ -26,7 +26,7 @@ const valuesOf = (names: string, yaml: string): readonly string[] =>
 /** Captures a text's title, and a line of nothing but tags at its top. The marks of a range are no such tags. */
 const opening = /^\s*(# .*\s*)?((?:#(?!private[/_-](?:start|begin))[\p{L}\p{N}_/-]+[ \t,]*)+$)?/imu;
 
-/** By its properties, a tag in its title, or a line of tags at its top. */
+/** Only an explicit mark counts: its properties, a tag in its title, or a line of tags at its top. */
 export function isPrivateFile(source: string): boolean {
   const { yaml = "", bodyOffset = 0 } = findFrontMatter(source) ?? {};
   const [, title = "", tags = ""] = opening.exec(source.slice(bodyOffset)) ?? [];
@@ -35,3 +35,8 @@ export function isPrivateFile(source: string): boolean {
     holdingValues.some(([names, value]) => valuesOf(names, yaml).some((each) => value.test(each)))
   );
 }
+
+/** Also guesses from the file's tags. This is for notes and attached files, whose author cannot be asked. */
+export const mayBePrivateFile = (source: string): boolean =>
+  isPrivateFile(source) ||
+  valuesOf("tags?", findFrontMatter(source)?.yaml ?? "").some((each) => privateAmongTags.test(each));

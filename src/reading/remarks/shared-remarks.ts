@@ -4,7 +4,7 @@ import { findFrontMatter } from "../markdown/front-matter";
 import type { LineDoubt } from "../model/doubt";
 import { findDoubts } from "../publishing/gate";
 import { withoutPrivateTags } from "../publishing/privacy";
-import { isPrivateFile } from "../publishing/private-files";
+import { mayBePrivateFile } from "../publishing/private-files";
 import { opensRange, tagsHeading } from "../publishing/wide-marks";
 import { parseMarkdown } from "../render/markdown";
 import { lineOf, titleOf } from "../scenes/find-scenes";
@@ -22,7 +22,7 @@ interface SharedRemarks {
 const tagLine = /^(?:tags?:.*|(?:#\S+[ \t,]*){2,})\s*$/i;
 
 export function sharedRemarks(commentary: string): SharedRemarks {
-  if (isPrivateFile(commentary)) return { text: "" };
+  if (mayBePrivateFile(commentary)) return { text: "" };
   const { bodyOffset = 0, bodyLine = 0 } = findFrontMatter(commentary) ?? {};
   const body = commentary.slice(bodyOffset);
   const doubts = findDoubts(body);

@@ -2,7 +2,8 @@
 // that says where it belongs, and is put back in memory for its owner. The public file keeps no trace of it.
 import { diffIndices } from "node-diff3";
 import { isObject, parseJson } from "#base/json";
-import { endingInBlankLine, withLineFeeds } from "../lossless";
+import { addToGroup } from "#base/maps";
+import { endingInBlankLine, keepingLineEndings, withLineFeeds } from "../lossless";
 import { findFrontMatter } from "../markdown/front-matter";
 import { movedTextFileOf } from "../publishing/audience";
 
@@ -82,7 +83,12 @@ const topLevelKeys = (lines: readonly string[]): readonly string[] =>
  * Returns a text with its moved passages back in place. Those that have lost their place go at the end, as do the
  * fields that the file has again, or all of them if `placesFields` is false.
  */
-export function withMovedText(text: string, moved: string, placesFields = true): string {
+export function withMovedText(
+  text: string,
+  moved: string,
+  placesFields = true,
+  lostTitle = "## Private text\n\n",
+): string {
   const passages = parsePassages(moved);
   if (passages.length === 0) return text;
   const lines = withLineFeeds(text).split("\n");
@@ -104,10 +110,12 @@ export function withMovedText(text: string, moved: string, placesFields = true):
   for (const { at, lines: own } of placed.toReversed())
     if (at !== undefined) result[at] = [...own, ...(result[at] ?? [])];
   const lost = placed.flatMap(({ at, isField, lines: own }) =>
-    at !== undefined || !own.some(hasText) ? [] : (isField ? own.map((line) => `    ${line}`) : own).join("\n"),
+    at !== undefined || !own.some(hasText)
+      ? []
+      : (isField ? own.map((line) => `    ${line}`) : own).join("\n").replace(/^\n+|\n+$/g, ""),
   );
   const whole = result.flat().join("\n");
-  return lost.length === 0 ? whole : `${endingInBlankLine(whole)}## Private text\n\n${lost.join("\n\n")}\n`;
+  return lost.length === 0 ? whole : `${endingInBlankLine(whole)}${lostTitle}${lost.join("\n\n")}\n`;
 }
 
 /** Returns the moved text from which `withMovedText` rebuilds `whole` out of `shown`. */
@@ -128,6 +136,31 @@ export function movedTextBetween(whole: string, shown: string): string {
       });
     })
     .join("");
+}
+
+export interface RestorablePassage {
+  readonly text: string;
+  /** Returns the file with the passage back in it, and the moved text that remains. */
+  readonly restored: () => { readonly text: string; readonly moved: string };
+}
+
+/** Passages that only blank lines separate count as one, because one move may have stored them apart. */
+export function restorablePassages(text: string, moved: string): readonly RestorablePassage[] {
+  const groups = new Map<string, Passage[]>();
+  for (const passage of parsePassages(moved))
+    addToGroup(groups, JSON.stringify([passage.below, passage.above]), passage);
+  const format = (passages: readonly Passage[]): string => passages.map(formatPassage).join("");
+  return [...groups.values()].map((own) => ({
+    text: own
+      .flatMap(({ lines }) => lines)
+      .join("\n")
+      .replace(/^\n+|\s+$/g, ""),
+    restored() {
+      const shown = withMovedText(text, format(own), true, "");
+      const whole = withMovedText(text, moved, true, "");
+      return { text: keepingLineEndings(text, () => shown), moved: movedTextBetween(whole, shown) };
+    },
+  }));
 }
 
 /** Returns the 0-based lines of `whole` that `shown` lacks. */

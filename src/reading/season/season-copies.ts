@@ -21,7 +21,7 @@ import { pathInSeason } from "../model/destination";
 import type { SessionFile } from "../session/session-file";
 import { hasNewMarks, sharesMostLines } from "../publishing/versions";
 import { hasPrivateTag } from "../publishing/privacy";
-import { isPrivateFile } from "../publishing/private-files";
+import { mayBePrivateFile } from "../publishing/private-files";
 
 export interface SeasonCopy {
   readonly copy: SessionFile;
@@ -99,7 +99,7 @@ export function findSeasonCopies(files: readonly SessionFile[]): readonly Season
 
 /** Whether one version of a file marks anything that the `other` would publish. */
 export const isMorePrivate = ({ source }: Pick<SessionFile, "source">, other: SessionFile): boolean =>
-  !isPrivateFile(other.source) && (isPrivateFile(source) || hasNewMarks(source, other.source));
+  !mayBePrivateFile(other.source) && (mayBePrivateFile(source) || hasNewMarks(source, other.source));
 
 /**
  * Returns the original with the lines that only its copy has. Their common ancestor is unknown, so this is undefined

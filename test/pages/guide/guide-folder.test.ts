@@ -4,7 +4,7 @@ import { eventually } from "#test/e2e/panels";
 import { step } from "#test/editor/step";
 import { ferryPdf } from "#test/support/papers/ferry";
 import { ferryDrawing, ferryFolderGuide, sessionOnFerry } from "#test/support/papers/ferry-folder";
-import { movedFiles } from "#test/programs/site/compat/moved-files";
+import { movedFiles } from "#test/programs/site/moved-files";
 import { openWorkspace } from "../journeys/workspace";
 import { readAt, stageOf, untilStaged } from "./article-parts";
 

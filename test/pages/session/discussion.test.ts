@@ -21,7 +21,7 @@ import {
   type TestSession,
 } from "../session-page";
 import { exportNotes, openPart, openRow } from "#test/e2e/path-bar";
-import { movedFiles } from "#test/programs/site/compat/moved-files";
+import { movedFiles } from "#test/programs/site/moved-files";
 
 /** Opens a session at the first step of a kind, with every earlier step done. */
 async function openAt(entry: TestSession, part: string, options: SessionOptions = {}) {

@@ -1,10 +1,21 @@
 // `site --move-private` takes a season's private text out of its files, and `site --undo-move` puts it back.
-import { appendFileSync, existsSync, readFileSync } from "node:fs";
+import { existsSync, readFileSync } from "node:fs";
 import { join } from "node:path";
-import { expect, it } from "vitest";
+import { beforeEach, expect, it, vi } from "vitest";
 import { session } from "../site/club-folder";
 import { website } from "../site/website";
 import { runCapturing } from "./run-capturing";
+
+/** The answers of the person at the terminal. Without any, the command runs as a script. */
+const typed = vi.hoisted((): string[] => []);
+vi.mock("#programs/cli/prompt", () => ({
+  isAttended: () => typed.length > 0,
+  choose: async (_: string, options: readonly { label: string; text: string }[]) => {
+    const answer = typed.shift()!;
+    return options.find(({ label, text }) => `${label} ${text}`.includes(answer));
+  },
+}));
+beforeEach(() => void typed.splice(0));
 
 const body = "PLAIN1. <!-- SECRET aside -->\n\n- SECRET item #private\n- PLAIN2\n\n## Minutes\n\nSECRET decision.";
 
@@ -25,34 +36,41 @@ it("stops with each file and line, and names the option that moves them", async 
   ]);
 });
 
-it("lists what it moves, after which the rest is published and nothing is left to move", async () => {
-  const { run, source, publish } = club();
-  expect(await run("--move-private")).toEqual({ code: 0, text: expect.stringMatching(/SECRET aside[^]*SECRET item/) });
-  expect(source()).toMatch(/PLAIN1\. ?\r\n\r\n- PLAIN2\r\n$/);
-  expect((await publish()).words).toEqual(["PLAIN1", "PLAIN2"]);
-  expect((await run("--move-private")).text).toContain("has nothing that can be moved");
+it("a script lists what it moves, and leaves the stop at a comment", async () => {
+  const { run, source, doubts } = club();
+  expect(await run("--move-private")).toEqual({
+    code: 0,
+    text: expect.stringMatching(/SECRET item[^]*unmarked text:\n {2}SECRET decision[^]*still stop[^]*1-a\.md:10: /),
+  });
+  expect(source()).toMatch(/PLAIN1\. <!-- SECRET aside -->\r\n\r\n- PLAIN2\r\n$/);
+  expect((await doubts()).map(({ line }) => line + 1)).toEqual([10]);
 });
 
-it("undoes a move byte for byte, and only once", async () => {
-  const { run, source, folder } = club();
-  const before = source();
+it("asks a person how much a comment covers", async () => {
+  const { run, publish } = club();
+  typed.push("only the comment");
   await run("--move-private");
-  expect([(await run("--undo-move")).code, source()]).toEqual([0, before]);
-  expect(["1-a.md", "minutes/1-a.md"].filter((name) => existsSync(join(folder, "members-only", name)))).toEqual([]);
+  expect((await publish()).words).toEqual(["PLAIN1", "PLAIN2"]);
+});
+
+it("puts back the passages of several moves, or the one that a person chooses", async () => {
+  const { run, source } = club();
+  await run("--move-private");
+  typed.push("only the comment");
+  await run("--move-private");
+  typed.push("SECRET aside", "no more");
+  await run("--undo-move");
+  expect(source().match(/SECRET \w+/g)).toEqual(["SECRET aside"]);
+  expect((await run("--undo-move")).code).toBe(0);
+  expect(source()).toBe(session(1, body.replace(/\n\n## Minutes[^]*/, "")).replaceAll("\n", "\r\n"));
   expect(await run("--undo-move")).toEqual({ code: 2, text: expect.stringContaining("no move to undo") });
 });
 
-it.each(["1-a.md", "members-only/1-a.md"])("undoes nothing once %s has been edited", async (name) => {
-  const { run, source, folder } = club();
-  await run("--move-private");
-  appendFileSync(join(folder, name), "Later.\n");
-  const texts = () => [source(), readFileSync(join(folder, "members-only/1-a.md"), "utf8")];
-  const before = texts();
-  expect([(await run("--undo-move")).code, texts()]).toEqual([2, before]);
-});
-
-it("moves nothing in a dry run", async () => {
+it("shows what it would move in a dry run, and moves nothing", async () => {
   const { run, source } = club();
   const before = source();
-  expect([(await run("--move-private", "--dry-run")).code, source()]).toEqual([2, before]);
+  expect([await run("--move-private", "--dry-run"), source()]).toEqual([
+    { code: 0, text: expect.stringContaining("SECRET item") },
+    before,
+  ]);
 });

@@ -5,7 +5,7 @@ import { withPrivateFlags } from "#reading/path/private-flags";
 import { publicSession } from "#reading/publishing/privacy";
 import { readSeason } from "#reading/season/read-season";
 import { parseSession } from "#reading/session/parse-session";
-import { movedSession } from "../site/compat/moved-files";
+import { movedSession } from "../site/moved-files";
 
 const head = ["---", "id: s1", "number: 1", "title: T", "when: soon", "readings: []", "route:"];
 const body = ["---", "## The idea", "", "It is **α**, because of B3.", "", "## Later", "", "Other words."];

@@ -15,8 +15,8 @@ async function wordsAfterMove(site: ReturnType<typeof website>): Promise<readonl
 }
 
 it.each([
-  `Say SECRET.\n\nJoin at ${link}`,
-  "Zoom passcode 441788\n\nSECRET",
+  `Say SECRET, and join at ${link}`,
+  "Zoom passcode 441788\nSECRET",
   "The Zoom passcode is SECRET.",
   "Meeting ID and passcode:\n\nSECRET",
   `[SECRET](https://safelinks.example/?url=${encodeURIComponent(link)}&data=05)`,
@@ -27,13 +27,13 @@ it.each([
   `\`\`\`sh\nopen ${link}\n\`\`\`\n\nSECRET`,
   `### Join ${link}\n\nSECRET`,
   "[+44 20 7946 0000](tel:+442079460000,,583920174)\n\nTenant key: SECRET@m.example.com",
-  "SECRET\n\nPhone conference ID: 583 920 174#",
-  "SECRET\n\nVideo ID: 128 473 655 1",
+  "SECRET\nPhone conference ID: 583 920 174#",
+  "SECRET\nVideo ID: 128 473 655 1",
   "SECRET, or dial in. PIN: \u202A618 204 937\u202C#",
   "More phone numbers: https://tel.meet/abc-defg-hij?pin=SECRET",
   "Watch https://video.example/rec/1?pwd=SECRET",
   "Join (call link not published)\n\nPassword SECRET",
-])("stops at %j, and moves its section", async (text) => {
+])("stops at %j, and moves it", async (text) => {
   expect(await wordsAfterMove(website(inSection(text)))).toEqual(["PLAIN1", "PLAIN2"]);
 });
 
@@ -43,7 +43,7 @@ it.each([
   ["Room 4, or dial 812 3456 7890", "The number is 81234567890."],
   ["https://talk.example/club?key=lamp", "Join talk.example/club"],
   ["Attic, passcode 441788", "Type 441788."],
-])("if the group meets at %j, moves the section that says %j", async (where, text) => {
+])("if the group meets at %j, moves the line that says %j", async (where, text) => {
   const site = website(inSection(`${text} SECRET`), { "season.md": season(`where: ${where}`) });
   expect(await wordsAfterMove(site)).toEqual(["PLAIN1", "PLAIN2"]);
 });
@@ -61,8 +61,8 @@ it("doubts no ordinary sentence in a season that has a call", async () => {
     expect(site.read("sessions/club/s1.html").replace(/<[^>]*>/g, "")).toContain(sentence);
 });
 
-it("moves a link whose definition, in another section, is a call", async () => {
-  const site = website(`${inSection("Join [here][call], and say SECRET.")}\n\n## Links\n\n[call]: ${link}`);
+it("moves a link's definition that is a call", async () => {
+  const site = website(`${inSection("Join [here][room].")}\n\n## Links\n\n[room]: ${link}SECRET`);
   expect(await wordsAfterMove(site)).toEqual(["PLAIN1", "PLAIN2"]);
 });
 

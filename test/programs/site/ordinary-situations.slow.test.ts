@@ -1,13 +1,14 @@
 // Ordinary things that an organiser writes without having read the manual.
 import { expect, it } from "vitest";
+import { season, session } from "./club-folder";
 import { website } from "./website";
 
 const inSection = (text: string): string => `PLAIN1\n\n## Details\n\n${text}\n\n## Next\n\nPLAIN2`;
 
 it.each([
   ["a Webex invitation", "Join: https://club.webex.com/meet/SECRET\n\nAccess code: 2634 111 2222"],
-  ["a call in a table", "| Where | Link |\n|---|---|\n| Online | meet.google.com/abc-defg-hij |\n| SECRET | |"],
-  ["a call behind a link's definition", "Join [SECRET][call].\n\n[call]: https://zoom.us/j/5551234567"],
+  ["a call in a table", "| Where | Link |\n|---|---|\n| SECRET | meet.google.com/abc-defg-hij |"],
+  ["a call behind a link's definition", "Come [in][room].\n\n[room]: https://zoom.us/j/5551234567?pwd=SECRET"],
   ["a tag in capitals", "SECRET cannot come. #PRIVATE"],
   ["a comment of several paragraphs", "%%\nSECRET\n\nSECRET\n%%"],
   ["a tagged task", "- [ ] Ask SECRET for a refund #private"],
@@ -39,6 +40,13 @@ it.each([
   ["remarks off the record", "### Off the record\n\nSECRET refused to fix the bug."],
   ["a recording's password", "The recording is at https://video.example.edu/4412 (pw: SECRET)."],
   ["a request to keep a secret", "SECRET is leaving, please keep this within the group."],
+  ["a heading for its author", "### For me only\n\nSECRET"],
+  ["a heading that says so", "### Not public\n\nSECRET"],
+  ["a heading for the organisers", "### Just for organisers\n\nSECRET"],
+  ["an instruction", "Do not put this on the website: SECRET is leaving."],
+  ["an internal column", "| Item | Remark (internal) |\n|---|---|\n| Slides | SECRET |"],
+  ["a link after a calling service's name", "Jitsi: https://jitsi.uni.example/SECRET"],
+  ["a file whose name is a label", "See [the costs](costs-confidential.txt)."],
   ["a fold for the hosts", "<details><summary>For hosts’ eyes only</summary>\n\nSECRET\n\n</details>"],
 ])("stops at %s", async (_, text) =>
   expect((await website(inSection(text)).doubts()).map(({ line }) => line)).toEqual([13]),
@@ -46,6 +54,16 @@ it.each([
 
 it.each([
   ["a paper's words about secrets", "PLAIN3 A password is hashed, and each node keeps a private log."],
+  [
+    "tools' directives",
+    "<!-- markdownlint-disable MD013 -->\n<!-- toc -->\nPLAIN3\n<!-- tocstop -->\n<!-- prettier-ignore -->",
+  ],
+  ["a diagram without its comment", "```mermaid\ngraph TD\n  %% SECRET\n  PLAIN3 --> B\n```"],
+  ["a percentage and a remainder", "PLAIN3\n\n$$\n99.9% of h % n\n$$"],
+  ["a password in a program", '```java\nString password = "hunter2"; // PLAIN3\n```'],
+  ["a weak password", "PLAIN3 The most common password is 123456, by far."],
+  ["a follower's habit", "PLAIN3 Followers do not publish their logs."],
+  ["the group's own address", "PLAIN3 Write to reading-group@example.org."],
   ["a timetable", "| Part | Minutes |\n|---|---|\n| PLAIN3 | 20 |"],
   ["a duration", "PLAIN3\n\nMinutes: 45"],
   ["a private field in code", "```js\nclass PLAIN3 { #private = 1; }\n```"],
@@ -63,10 +81,45 @@ it.each([
 );
 
 it.each([
-  ["SECRET %% aside %%", ["--move-private"]],
+  ["SECRET is ill. #private", ["--move-private"]],
+  ["SECRET %% aside %%", null],
   ["**Meeting minutes**\n\nSECRET", ["<!-- public -->"]],
   ["## Meeting notes\n\nSECRET", ["<!-- public -->"]],
 ])("at %j, suggests only the remedies that work", async (text, remedies) => {
   const message = await website(inSection(text)).prepare().then(String, String);
   expect(message.match(/--move-private|<!-- public -->/g)).toEqual(remedies);
+});
+
+const withField = (field: string, audience = "public") =>
+  website("PLAIN1", {
+    "season.md": season(`audience: ${audience}`),
+    "2-b.md": session(2, "SECRET").replace("title: Boats", `$&\n${field}`),
+  });
+
+it.each(["tags: [bft, private-notes]", "tags:\n  - privateNotes", "hidden: true", "visibility: members"])(
+  "asks about a session that has %j, and follows either answer",
+  async (field) => {
+    const [kept, dropped] = [withField(field), withField(field)];
+    expect([await kept.answer("public"), await dropped.answer("private")].map(({ length }) => length)).toEqual([1, 1]);
+    expect([(await kept.publish()).words, (await dropped.publish()).words]).toEqual([["PLAIN1", "SECRET"], ["PLAIN1"]]);
+  },
+);
+
+it.each([
+  ["tags: [anonymity, private-messaging, private-network, private-key]", "public", ["PLAIN1", "SECRET"]],
+  ["audience: internal", "public", ["PLAIN1"]],
+  ["audience: internal", "internal", ["PLAIN1", "SECRET"]],
+])("with %j, a site whose audience is %s has %j", async (field, audience, words) =>
+  expect((await withField(field, audience).publish()).words).toEqual(words),
+);
+
+it.each([
+  ["an unknown tool's directive", "<!-- boatlint: off -->\nPLAIN3"],
+  ["a comment in a formula", "PLAIN3\n\n$$\nx % the unknown\n$$"],
+  ["a label in a diagram's comment", "```mermaid\ngraph TD\n  %% Private: keys\n  PLAIN3 --> B\n```"],
+  ["a label in a lesson", "PLAIN3\n\nPrivate: the signing key"],
+])("stops at %s, until it is answered as public", async (_, text) => {
+  const site = website(inSection(text));
+  expect(await site.answer("public")).toHaveLength(1);
+  expect((await site.publish()).words).toEqual(["PLAIN1", "PLAIN2", "PLAIN3"]);
 });

@@ -6,12 +6,13 @@ import { afterAll, beforeAll, describe, expect, it } from "vitest";
 import { readSeason } from "#reading/typesetting";
 import { brandColours, contrast } from "#programs/site/brand";
 import { withoutMeetings } from "#programs/site/check/public-season";
-import { movePrivateText, prepareSite } from "#programs/site/publishing";
+import { prepareSite } from "#programs/site/publishing";
 import { createLabRegistry } from "#programs/site/read/read-labs";
 import { projectRoot } from "#test/editor/paths";
 import { siteProject } from "#test/support/site-project";
 import { parse } from "#test/reading/session/session-text";
 import { listedTopics } from "#reading/library-topics";
+import { moveAsOrganiser } from "./publishable";
 
 interface Sources {
   /** Each session's extra front matter and its body. */
@@ -42,7 +43,7 @@ async function publish({
   write("club/season.md", `---\nid: club\ntitle: Club\naudience: internal\n${seasonFields}---\n${seasonBody}`);
   for (const [index, [fields, body = ""]] of sessions.entries())
     write(`club/${index + 1}.md`, `---\nid: s${index + 1}\nnumber: ${index + 1}\nwhen: Soon\n${fields}\n---\n${body}`);
-  await movePrivateText(join(root, "club"));
+  await moveAsOrganiser(join(root, "club"));
   await (await prepareSite({ folders: [join(root, "club")], out, installation })).write();
   return (path) => readFileSync(join(out, path), "utf8");
 }

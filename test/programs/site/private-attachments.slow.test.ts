@@ -290,7 +290,7 @@ describe("an answer about an attached file", () => {
 
   it("that it is private keeps the file, off the website", async () => {
     const site = attaching("a.txt", `SECRET\n${call}`);
-    (await site.doubts())[0]?.answers().private?.write();
+    (await site.doubts())[0]?.answers().moves[0]?.write();
     expect((await site.publish()).words).toEqual(["PLAIN1"]);
     expect(readFileSync(join(site.folder, "members-only/a.txt"), "utf8")).toBe(`SECRET\n${call}`);
   });
@@ -308,7 +308,7 @@ describe("a reading's id", () => {
     const site = listing(id, title, text);
     await expect(site.prepare()).rejects.toThrow(/1-a\.md:8: This reading's id(?![^]*zqacme)/);
     const answers = (await site.doubts())[0]?.answers();
-    expect([answers?.private, answers?.public?.text]).toEqual([undefined, id]);
+    expect([answers?.moves, answers?.public?.text]).toEqual([[], id]);
     answers?.public?.write();
     expect(await site.doubts()).toEqual([]);
   });

@@ -60,14 +60,14 @@ it("leaves every other doubt when one is answered", async () => {
   const site = website("- help@desk.example\n- +44 7700 900123\n- bo@corp.example");
   (await site.doubts())[0]?.answers().public?.write();
   expect((await site.doubts()).map(({ line }) => line + 1)).toEqual([11, 12]);
-  (await site.doubts())[0]?.answers().private?.write();
+  (await site.doubts())[0]?.answers().moves[0]?.write();
   expect((await site.doubts()).map(({ line }) => line + 1)).toEqual([11]);
   expect(textOf(site.folder)).toBe(session(1, "- help@desk.example <!-- public -->\n- bo@corp.example"));
 });
 
 it("writes no answer into a file that has changed since the question", async () => {
   const site = website("SECRET #private");
-  const answer = (await site.doubts())[0]?.answers().private;
+  const answer = (await site.doubts())[0]?.answers().moves[0];
   writeFileSync(join(site.folder, "1-a.md"), session(1, "New words.\n\nSECRET #private"));
   expect(() => answer?.write()).toThrow("has changed it");
   expect([textOf(site.folder).includes("New words."), existsSync(join(site.folder, "members-only/1-a.md"))]).toEqual([
@@ -123,7 +123,7 @@ it.each([
   ["a link to a moved heading", "See [below](#ann-is-leaving-in-march)."],
 ])("asks about %s", async (_, text) => {
   const site = website(`${text}\n\n## Ann is leaving in March #private\n\nSECRET`);
-  (await site.doubts()).at(-1)?.answers().private?.write();
+  (await site.doubts()).at(-1)?.answers().moves[0]?.write();
   expect((await site.doubts()).map(({ line }) => line + 1)).toEqual([10]);
 });
 

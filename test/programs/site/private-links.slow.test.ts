@@ -1,10 +1,8 @@
-// What the move leaves of the links to private places, and of the notes that cite them. "qq" is a private word.
-import { readFileSync } from "node:fs";
-import { join } from "node:path";
+// The links to private places stop publishing, and the notes that cite them are left out. "qq" is a private word.
 import { describe, expect, it } from "vitest";
-import { withoutFrontMatter } from "#reading/markdown/front-matter";
+import { doubtsInSeason } from "#programs/site/publishing";
 import { clubFolder, type Files, season, session } from "./club-folder";
-import { moveLosingNothing, publishable } from "./publishable";
+import { choiceAmong, publishable } from "./publishable";
 
 const target = `## Open sea
 
@@ -20,32 +18,36 @@ The qq harbour master is leaving. ^qq-block
 
 ## Cross section qq #private {#qq-costs}`;
 
-/** Returns what remains of a session that links to another. */
-async function published(text: string, others: Files = { "2-b.md": session(2, target) }): Promise<string | undefined> {
+/** Whether a session's text stops publishing, once the private text of the session that it links to has moved. */
+async function stops(text: string, others: Files = { "2-b.md": session(2, target) }): Promise<boolean> {
   const folder = clubFolder({ "1-a.md": session(1, text), ...others });
-  await moveLosingNothing(folder);
-  return withoutFrontMatter(readFileSync(join(folder, "1-a.md"), "utf8")).trim();
+  for (;;) {
+    const doubts = await doubtsInSeason(folder);
+    const inTarget = doubts.find(({ path }) => path.endsWith("2-b.md"));
+    if (!inTarget) return doubts.length > 0;
+    choiceAmong(inTarget.answers().moves)!.write();
+  }
 }
 
 it.each([
-  ["[See](2-b.md#section-our-qq-plans--12)", "[See](2-b.md)"],
-  ["[See](2-b.md#cross-section-qq)", "[See](2-b.md)"],
-  ["[See](2-b.md#qq-costs)", "[See](2-b.md)"],
-  ["[See](2-b.md#qq-reworded)", "[See](2-b.md)"],
-  ["[See](2-b.md#^qq-block)", "[See](2-b.md)"],
-  ["[See](session:s2#qq)", "[See](session:s2)"],
-  ["[See](2-b.md#:~:text=qq%2520harbour%2520master)", "[See](2-b.md)"],
-  ["<https://a.example/sessions/club/s2.html#qq>", "<https://a.example/sessions/club/s2.html>"],
-  ["![A map](2-b.md#qq)", "![A map](2-b.md)"],
-  ["[later][1]\n\n[1]: 2-b.md#qq", "[later](2-b.md)"],
-  ['<a href="#qq">later</a> <a href="#qq">QQ</a>', "later section"],
-  ["[qq &amp; rent](2-b.md#qq-rent)", "[section](2-b.md)"],
-  ["[Our](2-b.md#our-qq-plans)", "[Our](2-b.md)"],
-  ["[2. qq](2-b.md#open-sea)", "[section](2-b.md)"],
-  ["[See our qq plans](2-b.md#gone)", "[section](2-b.md)"],
-  ["[[Diary#Plans#qq|qq]]", "[[Diary]]"],
-  ["[[Boats#^n-1 |qq]]", "[[Boats#^n-1 |note]]"],
-])("%j is published as %j", async (link, shown) => expect(await published(link)).toBe(shown));
+  "[See](2-b.md#section-our-qq-plans--12)",
+  "[See](2-b.md#cross-section-qq)",
+  "[See](2-b.md#qq-costs)",
+  "[See](2-b.md#qq-reworded)",
+  "[See](2-b.md#^qq-block)",
+  "[See](session:s2#qq)",
+  "[See](2-b.md#:~:text=qq%2520harbour%2520master)",
+  "<https://a.example/sessions/club/s2.html#qq>",
+  "![A map](2-b.md#qq)",
+  "[later][1]\n\n[1]: 2-b.md#qq",
+  '<a href="#qq">later</a> <a href="#qq">QQ</a>',
+  "[qq &amp; rent](2-b.md#qq-rent)",
+  "[Our](2-b.md#our-qq-plans)",
+  "[qq](2-b.md#open-sea)",
+  "[Our qq plans](2-b.md#gone)",
+  "[[Diary#Plans#qq|qq]]",
+  "[[Boats#^n-1 |qq]]",
+])("%j stops publishing", async (link) => expect(await stops(link)).toBe(true));
 
 it.each([
   "[Open sea](2-b.md#open-sea)",
@@ -55,20 +57,21 @@ it.each([
   "[See](paper.pdf#page=2)",
   "[Iraqqi](2-b.md#open-sea)",
   "[[Boats#^n-1]]",
-])("%s is published as it is", async (link) => expect(await published(link)).toBe(link));
+])("%s is published as it is", async (link) => expect(await stops(link)).toBe(false));
 
 it("a season that has nothing private keeps an anchor that leads nowhere", async () =>
-  expect(await published("[See](2-b.md#missing)", { "2-b.md": session(2) })).toBe("[See](2-b.md#missing)"));
+  expect(await stops("[See](2-b.md#missing)", { "2-b.md": session(2) })).toBe(false));
 
 it.each([
-  ["the minutes of a private question", session(2, "::: point s2.members.1 #private\nqq?\n:::\n\n### qq?\n\nAnn.")],
+  [
+    "the minutes of a private question",
+    session(2, "::: point s2.members.1 #private\nqq?\n:::\n\n<!-- point: s2.members.1 -->\n### qq?\n\nAnn."),
+  ],
   [
     "a reading that is private without a tag",
     session(2, "<!-- reading: r -->\n## qq").replace("\n---\n<", "\n  - id: r\n    title: R\n    private: true$&"),
   ],
-])("a link loses the heading of %s", async (_, text) =>
-  expect(await published("[See](2-b.md#qq)", { "2-b.md": text })).toBe("[See](2-b.md)"),
-);
+])("stops at a link to %s", async (_, text) => expect(await stops("[See](2-b.md#qq)", { "2-b.md": text })).toBe(true));
 
 describe("a shared note", () => {
   async function bodiesOf(note: string): Promise<readonly string[]> {

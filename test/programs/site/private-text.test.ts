@@ -33,6 +33,7 @@ it("a page is withheld whole if its name or its front matter marks it as private
     "plans.md": "---\nprivate: true\n---\nRent.",
     "minutes.md": "Rent.",
     "rules.md": "Be kind.",
+    "1-a.md": session(1, "[Last week](minutes.md) <!-- public -->"),
   };
   expect((await redact(files, "public")).pages).toEqual({ "rules.md": "Be kind." });
 });
@@ -54,7 +55,7 @@ describe("of an imported schedule", () => {
   });
 
   it("no day off is published if a tag covers all of the season's text", async () => {
-    const text = `${kept(dayOff)}\n\n## Us\n\nWords.\n\n---\n#private\n`;
+    const text = `${kept(dayOff)}\n\n## Us\n\nSECRET.\n\n---\n#private\n`;
     expect((await redact({ ...imported, "season.md": season("", text) })).season.body.trim()).toBe("");
   });
 
@@ -80,7 +81,7 @@ describe("of an imported schedule", () => {
 it.each<[Files, string]>([
   [{ "1-a.md": session(1, "Words. %% Rent %%") }, "The text in members-only/1-a.md"],
   [{ "rules.md": "---\nprivate: true\n---\nRent.\n\n#private/end\n" }, "All of rules.md, which is marked as private"],
-  [{ "rules.md": "---\ntitle: A\n---\nRent.\n\n---\n#private\n" }, "All of rules.md, which is marked as private"],
+  [{ "rules.md": "---\ntitle: A\n---\nRent.\n\n---\n#private\n" }, "The text in members-only/rules.md"],
   [{ "season.md": season("", "Rent.\n\n---\n#private\n") }, "The text in members-only/season.md"],
 ])("the review of %j lists as withheld: %s", async (files, line) => {
   expect((await redact(files)).withheld).toEqual([line]);
@@ -95,7 +96,7 @@ it.each(["season.md", "rules.md"])("a link does not reveal a private heading of 
   const text = "We row.\n\n## Rent arrears #private\n\nDue.\n";
   const redacted = await redact({
     [name]: name === "season.md" ? season("", text) : text,
-    "1-a.md": session(1, `Boats. See [Rent arrears](${name}#rent-arrears).`),
+    "1-a.md": session(1, `Boats.\n\nSee [Rent arrears](${name}#rent-arrears).`),
   });
   expect(redacted.season.sessions[0]?.body).toContain("Boats.");
   expect(JSON.stringify(redacted.season)).not.toContain("arrears");

@@ -8,7 +8,6 @@ import { fixedTopics } from "#reading/meeting/stop-topics";
 import { addNotes } from "#reading/notes/notes";
 import { askedOf, standardQuestions } from "#reading/path/steps";
 import {
-  movePrivateText,
   prepareSite,
   type PublishRequest,
   startPreviewServer,
@@ -19,6 +18,7 @@ import { projectRoot } from "#test/editor/paths";
 import { seasonText, siteProject } from "#test/support/site-project";
 import { parse as parseSession, sessionText } from "#test/reading/session/session-text";
 import { pdfSaying } from "#test/support/small-pdf";
+import { moveAsOrganiser } from "./publishable";
 
 /** Publishes from an installation without built-in guides, which take most of the time to render. */
 function project() {
@@ -39,7 +39,7 @@ function project() {
     await site.write();
     return site;
   };
-  const move = (folder = season) => movePrivateText(folder);
+  const move = (folder = season) => moveAsOrganiser(folder);
   return { ...created, move, read, paths, secrets, prepare, publish };
 }
 

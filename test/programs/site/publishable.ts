@@ -1,12 +1,14 @@
 // Runs the publisher up to the point where it would render pages, which needs a build only to read a PDF.
 import { mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { tmpdir } from "node:os";
-import { dirname, join } from "node:path";
+import { basename, dirname, join } from "node:path";
 import { expect, onTestFinished } from "vitest";
+import { uniqueBy } from "#base/maps";
 import { decodeText } from "#reading/decode-text";
 import { readFolders } from "#programs/site/read/read-sources";
-import { DoubtError } from "#programs/site/check/doubts";
-import { movePrivateText, recordAudience } from "#programs/site/publishing";
+import { DoubtError, type Move } from "#programs/site/check/doubts";
+import { doubtsInSeason, movePrivateText, recordAudience } from "#programs/site/publishing";
+import type { MovedText } from "#programs/site/move/move";
 import { redactSeason } from "#programs/site/check/private-text";
 import { publishableSeason } from "#programs/site/check/public-season";
 import { pdfCleaner } from "#programs/site/attachments/published-pdf";
@@ -27,7 +29,6 @@ export function folderWith(files: Readonly<Record<string, string | Uint8Array>>)
   return root;
 }
 
-/** Omits the record from which a move is undone, because that holds every old text. */
 const wordsUnder = (folder: string): ReadonlySet<string> =>
   new Set(
     readdirSync(folder, { recursive: true, encoding: "utf8" })
@@ -35,10 +36,34 @@ const wordsUnder = (folder: string): ReadonlySet<string> =>
       .flatMap((path) => decodeText(readFileSync(join(folder, path))).match(/[\p{L}\p{N}]+/gu) ?? []),
   );
 
-/** Runs Move Private Text on a season, and fails if any word is in no file afterwards. */
+const countOf = (words: RegExp, { text }: Move): number => text.match(words)?.length ?? 0;
+
+/** An organiser knows what is private, and picks the shortest extent with the most secret words and no public one. */
+export const choiceAmong = (moves: readonly Move[]): Move | undefined => {
+  const secrets = (move: Move): number => countOf(/secret|qq|Ann\b/gi, move);
+  const fitting = moves.filter((move) => countOf(/PLAIN|PUBLIC|zz/g, move) === 0);
+  return fitting.toSorted((one, other) => secrets(other) - secrets(one))[0] ?? moves[0];
+};
+
+/** Runs Move Private Text, and answers every question with "private". */
+export async function moveAsOrganiser(folder: string, now?: number, site?: readonly string[]): Promise<MovedText[]> {
+  const moved = [...(await movePrivateText(folder, now, site))];
+  // An answer shifts the other lines of its file, and may add to a file of minutes.
+  const round = uniqueBy(await doubtsInSeason(folder, now, site), ({ path }) => basename(path)).filter(
+    ({ answers }) => answers().moves.length > 0,
+  );
+  for (const { path, answers } of round) {
+    const move = choiceAmong(answers().moves)!;
+    move.write();
+    moved.push({ ...move, path });
+  }
+  return round.length === 0 ? moved : [...moved, ...(await moveAsOrganiser(folder, now, site))];
+}
+
+/** Also fails if any word is in no file afterwards. */
 export async function moveLosingNothing(folder: string, now?: number) {
   const before = wordsUnder(dirname(folder));
-  const moved = await movePrivateText(folder, now);
+  const moved = await moveAsOrganiser(folder, now);
   expect([...before.difference(wordsUnder(dirname(folder)))]).toEqual([]);
   return moved;
 }

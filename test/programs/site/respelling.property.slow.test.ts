@@ -4,8 +4,8 @@ import * as fc from "fast-check";
 import Markdown from "markdown-it";
 import { expect, it } from "vitest";
 import { passesGate } from "#reading/publishing/gate";
-import { withoutPrivateParts } from "#programs/site/compat/private-fields";
 import { isSecret, wordsIn } from "#test/support/random-markdown";
+import { afterScriptMove } from "./script-move";
 
 /** Writes inlines in the spellings that `choices` select. Without choices, it writes the plainest. */
 class Speller {
@@ -118,13 +118,17 @@ it("stops at the same documents in every spelling", () =>
     options,
   ));
 
-it("moves the same words and files in every spelling", () =>
+it("a script leaves a stop or no private word, and every public one, in every spelling", () =>
   fc.assert(
     fc.property(documents, ({ head, chosen, choices }) => {
       const [plain, respelled] = [write(head, chosen, []), write(head, chosen, choices)];
       expect(picturesIn(respelled), respelled).toEqual(picturesIn(plain));
       const open = wordsIn(plain).filter((word) => !isSecret(word));
-      expect(wordsIn(withoutPrivateParts(respelled)), respelled).toEqual(open);
+      const { text, stops } = afterScriptMove(respelled);
+      expect(
+        wordsIn(text).filter((word) => !stops || !isSecret(word)),
+        respelled,
+      ).toEqual(open);
     }),
     options,
   ));

@@ -5,7 +5,7 @@ import { type Doubt, DoubtError } from "#programs/site/check/doubts";
 import { prepareSite } from "#programs/site/publish";
 import { installationIn } from "#test/support/installation";
 import { season, session } from "./club-folder";
-import { folderWith, moveLosingNothing } from "./publishable";
+import { choiceAmong, folderWith, moveLosingNothing } from "./publishable";
 
 /** `body` is the text of the first session, from line 10. The paths of `others` start from the season's folder. */
 export function website(body: string, others: Readonly<Record<string, string | Uint8Array>> = {}) {
@@ -42,7 +42,8 @@ export function website(body: string, others: Readonly<Record<string, string | U
     },
     /** Gives the same answer to every doubt, one at a time, as the editor does. Returns the texts that it showed. */
     async answer(choice: "private" | "public"): Promise<readonly string[]> {
-      const answer = (await doubts())[0]?.answers()[choice];
+      const answers = (await doubts())[0]?.answers();
+      const answer = choice === "public" ? answers?.public : choiceAmong(answers?.moves ?? []);
       answer?.write();
       return answer ? [answer.text, ...(await this.answer(choice))] : [];
     },

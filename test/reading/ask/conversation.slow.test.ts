@@ -178,6 +178,7 @@ function actionsOn<P, C>(world: World<P, C>, replyTo: (request: ModelRequest) =>
     proceed,
     stop: () => world.handle({ kind: "stop" }),
     close: () => world.handle({ kind: "close" }),
+    edit: () => world.handle({ kind: "subjectChanged" }),
     reload: () => world.reload(),
     replace: () => (world.paper += "+"),
     withdraw: () => world.consents.clear(),

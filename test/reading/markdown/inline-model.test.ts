@@ -3,8 +3,8 @@ import { readInlines, readLinks, shownWords, writeLink } from "#reading/markdown
 import { sliceOf } from "#reading/markdown/spans";
 import { passesGate } from "#reading/publishing/gate";
 import { publicPart } from "#reading/publishing/location";
-import { withoutPrivateParts } from "#programs/site/compat/private-fields";
-import { privateLinkKeys } from "#programs/site/compat/private-links";
+import { privateAnchorTest } from "#programs/site/check/leftovers";
+import { afterScriptMove } from "#test/programs/site/script-move";
 
 it.each([
   ["a [![b](c(1).png)](d 'e') f", ["link [![b](c(1).png)](d 'e')", "picture ![b](c(1).png)"]],
@@ -43,8 +43,8 @@ it.each([
   "$5 for [a](#qq-outage), or 6$",
   "```page\n[a](#qq-outage)\n```",
   "[qq &amp; outage](#qq-outage)",
-])("the move takes a private heading's words out of %j", (text) =>
-  expect(withoutPrivateParts(`${text}\n\n## qq outage #private\n`)).not.toContain("qq"),
+])("a private heading's words are noticed in %j", (text) =>
+  expect(text.split("\n").some(privateAnchorTest("## qq outage #private\n", text))).toBe(true),
 );
 
 it.each([
@@ -52,10 +52,7 @@ it.each([
   "x [1][2] #private\n\nText.\n\n[1]: https://qq.example",
   "|a|b|\n|-|-|\n|x|`ls | wc` <!-- qq --> or `c`|",
   "|a|b|\n|-|-|\n|`ls | wc` %%qq `c` qq%%|",
-  "[[a#^n-1|qq [3] x]] $`a %% b`$",
-])("the move takes only the private words of %j", (text) =>
-  expect(withoutPrivateParts(`${text}\n\n## zz\n`).match(/qq|zz/g)).toEqual(["zz"]),
-);
+])("a script's move leaves a stop in %j", (text) => expect(afterScriptMove(`${text}\n\n## zz\n`).stops).toBe(true));
 
 it.each([
   ["|a|b|\n|-|-|\n|x|`ls | wc` <!-- qq --> or `c`|", false],
@@ -70,14 +67,9 @@ it.each([
   "![$5](a$.png)",
   "![a](b.png){width=50%}<br>",
   '<p align="center"><a href="https://a.example/"><img src="a"></a></p>',
-])("the move takes all of a file that is tagged below the banner %j", (banner) =>
-  expect(withoutPrivateParts(`${banner}\n\n#private\n\nA\n\n## B\n\nC`)).toBe(""),
+])("a script's move leaves the stop in a file that is tagged below the banner %j", (banner) =>
+  expect(afterScriptMove(`${banner}\n\n#private\n\nA\n\n## B\n\nC`).stops).toBe(true),
 );
-
-it("reads each value of the front matter as a text of its own", () => {
-  const source = '---\ntitle: The ` key\nstandfirst: "[a](#qq \\"b\\") and `c`"\n---\nText.\n\n## qq #private\n';
-  expect(withoutPrivateParts(source, { headings: privateLinkKeys([source], []) })).toContain('"a and `c`"');
-});
 
 it("keeps only the label of a link in a meeting's place", () =>
   expect(publicPart("[Room [4]](<https://a.example/7>)")).toBe("Room [4] (call link not published)"));

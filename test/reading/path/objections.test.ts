@@ -3,7 +3,7 @@ import { expect, it } from "vitest";
 import { outlineOf } from "#reading/path/outline";
 import { withPrivateFlags } from "#reading/path/private-flags";
 import { publicSession } from "#reading/publishing/privacy";
-import { movedSession } from "#test/programs/site/compat/moved-files";
+import { movedSession } from "#test/programs/site/moved-files";
 import { sessionText } from "../session/session-text";
 
 it("shades a private objection for its author, and leaves it out of the public version", () => {

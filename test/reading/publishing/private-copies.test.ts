@@ -13,8 +13,8 @@ import {
   withheldTest,
 } from "#reading/publishing/withheld-passages";
 import { readSeason } from "#reading/season/read-season";
-import { movedFiles } from "#test/programs/site/compat/moved-files";
-import { lines } from "#test/programs/site/compat/public-words";
+import { movedFiles } from "#test/programs/site/moved-files";
+import { lines } from "#test/programs/site/marked-texts";
 import { knownLabs } from "#programs/host/library/simulations/known-labs";
 import { sessionText } from "../session/session-text";
 

@@ -11,7 +11,7 @@ import { renderPath } from "#reading/path/render-path";
 import { isPrivateNote } from "#reading/publishing/privacy";
 import { readSeason } from "#reading/season/read-season";
 import { isSecret, wordsIn } from "#test/support/random-markdown";
-import { movedFiles } from "#test/programs/site/compat/moved-files";
+import { movedFiles } from "#test/programs/site/moved-files";
 
 const registry = { lab: () => undefined, ids: [] };
 const source = `---
@@ -175,7 +175,7 @@ it.each([
 });
 
 it("takes an unsaved answer to a private question for private", () => {
-  const check = 'check: [{ ask: a, answer: b },\n  { ask: "c #private", answer: d }\n  ]\nreadings:';
+  const check = 'check:\n  - { ask: a, answer: b }\n  - { ask: "c #private", answer: d }\nreadings:';
   const { season, session } = seasonOf(source.replace("readings:", check));
   const path = composePage(renderPath(season, session, registry, "en"), {});
   const keys = [

@@ -1,8 +1,8 @@
 // The other ways in which a vault marks or repeats private text. Words that start with "qq" are private.
 import { describe, expect, it } from "vitest";
 import { passesGate } from "#reading/publishing/gate";
-import { isPrivateFile, withoutTaggedSeasonText } from "#programs/site/compat/private-files";
-import { movedFiles } from "#test/programs/site/compat/moved-files";
+import { isPrivateFile } from "#reading/publishing/private-files";
+import { afterScriptMove } from "#test/programs/site/script-move";
 import { publicSeason } from "#reading/publishing/privacy";
 import { withoutUnpublishedMinutes } from "#reading/minutes/public-minutes";
 import { edited, parseFolder } from "../planner/season-folder";
@@ -12,11 +12,11 @@ const file = (number: number, fields: string, body = ""): string =>
   lines(`---/nid: s${number}/nnumber: ${number}/nmeeting: 2027-02-0${number}/n${fields}/n---¶${body}\n`);
 const wordsIn = (text: string): readonly string[] => text.match(/(?:qq|zz)\w*/g) ?? [];
 
-/** The gate must notice the text, and the move must leave exactly the public words. */
+/** The gate must notice the text, and a script must leave a stop or exactly the public words. */
 function expectWithheld(body: string): void {
   const source = file(1, "title: A/ngroups: [{ id: q, title: Q }]", body);
-  const [shown] = movedFiles({ fileName: "1.md", source });
-  expect([passesGate(source), wordsIn(shown!.source)]).toEqual([
+  const { text, stops } = afterScriptMove(source);
+  expect([passesGate(source), wordsIn(text).filter((word) => !stops || word.startsWith("zz"))]).toEqual([
     !body.includes("qq"),
     wordsIn(body).filter((word) => word.startsWith("zz")),
   ]);
@@ -85,7 +85,9 @@ describe("a whole file", () => {
       "draft: true",
       "published: false",
     ].map((field) => `---/n${field}/n---/nb`),
-  ])("is private as %s", (source) => expect(isPrivateFile(lines(source))).toBe(true));
+  ])("is held back as %s, even after a script's move", (source) =>
+    expect(afterScriptMove(lines(source)).stops).toBe(true),
+  );
 
   it.each([
     "# A¶b¶c¶#private",
@@ -95,7 +97,7 @@ describe("a whole file", () => {
   ])("is not private as %s", (source) => expect(isPrivateFile(lines(source))).toBe(false));
 
   it("is a season that cannot be published, if it is a draft", () =>
-    expect(isPrivateFile(withoutTaggedSeasonText(lines("---/nid: a/ndraft: true/n---/nqq")))).toBe(true));
+    expect(isPrivateFile(lines("---/nid: a/ndraft: true/n---/nqq"))).toBe(true));
 });
 
 describe("the planner", () => {

@@ -13,7 +13,7 @@ import { parseSession } from "#reading/session/parse-session";
 import { readSeason } from "#reading/season/read-season";
 import { ferryTitle } from "#test/support/papers/ferry";
 import { ferryDrawing, ferryFolderGuide, sessionOnFerry } from "#test/support/papers/ferry-folder";
-import { movedFiles } from "#test/programs/site/compat/moved-files";
+import { movedFiles } from "#test/programs/site/moved-files";
 
 const parse = (source: string) => parseSession(source, "guide.md", knownLabs);
 const withText = (text: string) => parse(`${sessionOnFerry()}\n${text}`);

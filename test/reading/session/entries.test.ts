@@ -6,7 +6,7 @@ import { introductionOf } from "#reading/path/introduction";
 import { publicSession } from "#reading/publishing/privacy";
 import { renderMarkdown } from "#reading/render/markdown";
 import { parseSession } from "#reading/session/parse-session";
-import { movedSession } from "#test/programs/site/compat/moved-files";
+import { movedSession } from "#test/programs/site/moved-files";
 
 const entry = `::: entry lab:paxos Agree on a drink
 **Press [Propose tea at A](control:),** or drag [the handle](control: "Delay").

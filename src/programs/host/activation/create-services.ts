@@ -29,7 +29,7 @@ import { sessionCommands } from "../commands/session-commands";
 import { startHereCommands } from "../commands/start-here";
 import { siteCommands } from "../commands/publish-season";
 import { versionCommands } from "../commands/version-commands";
-import { movePrivateText } from "../commands/move-private-text";
+import { makeTextPublicAgain, movePrivateText } from "../commands/move-private-text";
 import { makeSelectionPrivate, watchPrivateText } from "../commands/private-text";
 
 export async function createServices(
@@ -74,6 +74,7 @@ export async function createServices(
     ...guideCommands(services),
     addQuestions: registerQuestionsPanel(services),
     makePrivate: () => makeSelectionPrivate(services),
+    makePublic: () => makeTextPublicAgain(services),
     movePrivateText: (subject) => movePrivateText(services, subject),
     ...userLabCommands(services),
     ...siteCommands(services),

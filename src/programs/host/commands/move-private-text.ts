@@ -1,92 +1,60 @@
-// Move Private Text: moves whatever earlier releases withheld from a season's files, shows the result, and offers to
-// undo it.
+// Move Private Text asks about a season's doubts without publishing it, and Make Text Public Again undoes one answer.
 import * as vscode from "vscode";
-import { formatCount } from "#base/text";
-import { hashText } from "#reading/hash";
-import type { MovedText } from "#programs/site/publishing";
-import { contains } from "../platform/files";
+import { collapseWhitespace } from "#base/text";
 import { lazy } from "../platform/lazy";
-import { showReadonlyDocument } from "../platform/readonly-document";
+import { refuseUnsaved, settleDoubts } from "./publish-doubts";
 import type { FeatureServices } from "./services";
 
 type Services = Pick<FeatureServices, "library">;
 
-const describe = (moved: readonly MovedText[]): string =>
-  moved
-    .map(({ path, lines }) =>
-      [`${vscode.workspace.asRelativePath(path)}:`, ...lines.map((line) => `  ${line}`), ""].join("\n"),
+/** `subject` is a season's folder. Without one, this returns every season of the workspace. */
+async function openSeasons({ library }: Services, subject?: unknown) {
+  const seasons = (await library.catalogue())
+    .filter(
+      ({ origin, folder }) =>
+        origin === "workspace" && (!(subject instanceof vscode.Uri) || folder === String(subject)),
     )
-    .join("\n");
-
-/** Returns false if the organiser has undone the move. `site` lists the seasons that are being published together. */
-export async function moveFromSeasons(
-  { library }: Services,
-  folders: readonly vscode.Uri[],
-  site = folders,
-): Promise<boolean> {
-  if (!lazy.publishing || folders.some(({ scheme }) => scheme !== "file"))
+    .map(({ folder }) => vscode.Uri.parse(folder, true));
+  if (!lazy.publishing || seasons.some(({ scheme }) => scheme !== "file"))
     throw new Error(
       vscode.l10n.t("To move a season's private text, open its folder on your computer or on a remote machine."),
     );
-  const unsaved = vscode.workspace.textDocuments.find(
-    ({ isDirty, uri }) => isDirty && folders.some((folder) => contains(folder, uri)),
-  );
-  if (unsaved) throw new Error(vscode.l10n.t("Save {0}, and try again.", vscode.workspace.asRelativePath(unsaved.uri)));
-  const { movePrivateText, undoMove, withBorrowedGuides } = await lazy.publishing();
-  const results = new Map<string, readonly MovedText[]>();
-  for (const folder of await withBorrowedGuides(folders.map(({ fsPath }) => fsPath)))
-    results.set(
-      folder,
-      await movePrivateText(
-        folder,
-        Date.now(),
-        site.map(({ fsPath }) => fsPath),
-      ),
-    );
-  const moved = [...results.values()].flat();
-  if (moved.length === 0) return true;
-  await library.refresh();
-  const text = describe(moved);
-  await showReadonlyDocument(`${hashText(text)}/moved-text.txt`, text);
-  const count = formatCount(moved.flatMap(({ lines }) => lines).length, "line");
-  const keep = {
-    label: vscode.l10n.t("Keep"),
-    detail: vscode.l10n.t(
-      "You still see the text in place. Git ignores it, so give co-organisers a copy of the folder.",
-    ),
-  };
-  const undo = { label: vscode.l10n.t("Undo") };
-  // Unlike a dialog, a quick pick leaves the text free to be scrolled.
-  const title = vscode.l10n.t("Moved {0} to the members-only folder", count);
-  if ((await vscode.window.showQuickPick([keep, undo], { title, ignoreFocusOut: true }))?.label !== undo.label)
-    return true;
-  for (const [folder, own] of results) if (own.length > 0) undoMove(folder);
-  await library.refresh();
-  return false;
+  refuseUnsaved(seasons);
+  const publisher = await lazy.publishing();
+  return { publisher, seasons, folders: await publisher.withBorrowedGuides(seasons.map(({ fsPath }) => fsPath)) };
 }
 
-/** `subject` is a season's folder. Without one, this applies to every season of the workspace. */
+const statusMs = 5000;
+
 export async function movePrivateText(services: Services, subject: unknown): Promise<void> {
-  const own = (await services.library.catalogue()).filter(({ origin }) => origin === "workspace");
-  const seasons = own.filter(({ folder }) => !(subject instanceof vscode.Uri) || folder === String(subject));
-  const folders = seasons.map(({ folder }) => vscode.Uri.parse(folder, true));
-  if (!(await moveFromSeasons(services, folders, []))) return;
-  // What is left needs its author's judgement.
-  const [first] = (await services.library.catalogue())
-    .filter(({ folder }) => seasons.some((each) => each.folder === folder))
-    .flatMap(({ folder, season }) =>
-      [season, ...season.sessions].flatMap(({ doubts = [] }) => doubts.map((doubt) => ({ ...doubt, folder }))),
+  const { publisher, seasons, folders } = await openSeasons(services, subject);
+  for (;;) {
+    const doubts = (await Promise.all(folders.map((folder) => publisher.doubtsInSeason(folder)))).flat();
+    if (doubts.length === 0) break;
+    if (!(await settleDoubts(services, doubts, seasons, []))) return;
+  }
+  const messages = folders.length === 0 ? [] : await publisher.keepOutOfGit(await publisher.readFolders(folders));
+  if (messages.length > 0) void vscode.window.showWarningMessage(messages.join(" "));
+  await services.library.refresh();
+  vscode.window.setStatusBarMessage(`$(check) ${vscode.l10n.t("No private text is left to move.")}`, statusMs);
+}
+
+export async function makeTextPublicAgain(services: Services): Promise<void> {
+  const { publisher, folders } = await openSeasons(services);
+  const items = (await Promise.all(folders.map(publisher.movedPassages))).flat().map((passage) => ({
+    label: collapseWhitespace(passage.text),
+    description: vscode.workspace.asRelativePath(passage.path),
+    passage,
+  }));
+  if (items.length === 0) return void vscode.window.showInformationMessage(vscode.l10n.t("No text has been moved."));
+  const title = vscode.l10n.t("Select the passage to put back in its file");
+  const { passage } = (await vscode.window.showQuickPick(items, { title, matchOnDescription: true })) ?? {};
+  if (!passage) return;
+  passage.restore();
+  await services.library.refresh();
+  await vscode.window.showTextDocument(vscode.Uri.file(passage.path));
+  if (passage.isMarked)
+    void vscode.window.showInformationMessage(
+      vscode.l10n.t("The passage is back. It still has a private mark, so publishing will ask about it."),
     );
-  if (!first)
-    return void vscode.window.setStatusBarMessage(
-      `$(check) ${vscode.l10n.t("No private text is left to move.")}`,
-      5000,
-    );
-  const { folder, file, line } = first;
-  await vscode.window.showTextDocument(vscode.Uri.joinPath(vscode.Uri.parse(folder, true), file), {
-    selection: new vscode.Range(line, 0, line + 1, 0),
-  });
-  void vscode.window.showWarningMessage(
-    vscode.l10n.t("This line may be private too. Choose Make Selection Private, or end it with “<!-- public -->”."),
-  );
 }

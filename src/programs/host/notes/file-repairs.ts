@@ -26,7 +26,7 @@ import {
 } from "#reading/notes/notes";
 import { parseNotesFile } from "#reading/notes/notes-file";
 import { withCoverAsTag } from "#reading/publishing/privacy";
-import { isPrivateFile } from "#reading/publishing/private-files";
+import { mayBePrivateFile } from "#reading/publishing/private-files";
 import type { SessionEntry } from "../library/catalogue";
 import type { NoteFolder } from "../library/note-folders";
 import { type NoteFiles, noteFilesFor } from "../library/note-locations";
@@ -90,7 +90,7 @@ export class FileRepairs {
         vscode.l10n.t("“{0}” is another notes file. To use it anyway, delete its “idsrg” property.", baseName(chosen)),
       );
     const mayBeExposed = this.#store.index.accessOfFolder(folder) !== "personal";
-    if (mayBeExposed && isPrivateFile(content))
+    if (mayBeExposed && mayBePrivateFile(content))
       throw new Error(vscode.l10n.t("“{0}” is private, so it cannot go in the group's folder.", baseName(chosen)));
     const { anchors } = files;
     if (file !== chosen && mayBeExposed) {

@@ -64,6 +64,6 @@ export const doubtsInAttachment = (text: AttachedText, { folder, season, rules }
   doubtfulLines(text, rules).flatMap(({ line, kind }) => {
     const position = text.positions?.[line] ?? line;
     const page = text.kind === "slides" || text.kind === "paper" ? `Page ${position + 1}: ` : "";
-    const doubt = { path: text.path, line: position, reason: page + doubtReasons[kind], isMovable: kind === "comment" };
+    const doubt = { path: text.path, line: position, reason: page + doubtReasons[kind] };
     return attachmentDoubts({ ...doubt, text: text.lines[line] ?? "" }, { folder, cleared: season.cleared });
   });

@@ -8,7 +8,7 @@ import { splitIntoLines } from "#reading/markdown/block-model";
 import { withoutFrontMatter } from "#reading/markdown/front-matter";
 import { mayPublish } from "#reading/publishing/audience";
 import { hasPrivateTag } from "#reading/publishing/privacy";
-import { isPrivateFile } from "#reading/publishing/private-files";
+import { mayBePrivateFile } from "#reading/publishing/private-files";
 import { hasNewMarks, sharesMostLines } from "#reading/publishing/versions";
 import { isDrawingPath } from "#reading/scenes/drawing-steps";
 import { safeDecodeUri } from "#reading/model/anchor";
@@ -190,7 +190,7 @@ export class SeasonFiles {
     const stats = statSync(file);
     if (!stats.isFile()) return "it is not a file.";
     const text = stats.size > BYTES_MAX ? "" : textIn(file);
-    if (parts.some(hasPrivateTag) || (startsLikeMarkdown(file, text) && isPrivateFile(text))) return markedAsPrivate;
+    if (parts.some(hasPrivateTag) || (startsLikeMarkdown(file, text) && mayBePrivateFile(text))) return markedAsPrivate;
     if (/\.md$/i.test(file)) return "only the Markdown files beside season.md become pages.";
     if (!isPhoto(file) && !isDrawingPath(file) && !isPlainText(file) && !/\.pdf$/i.test(file))
       return "this kind of file may hide comments or metadata. Export it as a PDF, a PNG or a .txt file, or upload it elsewhere and link to it.";

@@ -9,6 +9,7 @@ import type { Audience, LabRegistry, Season } from "#reading/model/session";
 import { type NoteFileContents, readNotes } from "#reading/notes/notes";
 import { mayPublish, minutesFileOf } from "#reading/publishing/audience";
 import { type CallTest, callTest } from "#reading/publishing/calls";
+import { withoutDiagramComments } from "#reading/publishing/comments";
 import { type GateRules, withoutPublicMarks } from "#reading/publishing/gate";
 import { splitLocation } from "#reading/publishing/location";
 import { publicSeason, type PublicSeason } from "#reading/publishing/privacy";
@@ -19,7 +20,7 @@ import { dayOffWithoutReason } from "#reading/schedule/days-off";
 import { extractKeptLines, filterKeptLines } from "#reading/session/kept-lines";
 import { borrowGuides, readSeason } from "#reading/typesetting";
 import { numberedSessions, publishingHint } from "./disclosure";
-import type { Doubt } from "./doubts";
+import { asPrivateFile, type Doubt } from "./doubts";
 import { describeUnplaced, importedLineTest } from "./imported-lines";
 import { folderName, type SeasonFolder } from "../read/read-season-folder";
 import { isPrivatePage, publishesMinutesOf, seasonGate } from "./season-doubts";
@@ -90,7 +91,7 @@ export function redactSeason(
   const { doubts, pageDoubts, rules } = seasonGate(stored, written, notes, now);
   const isImportedLinePublic = importedLineTest(stored);
   const publish = (fileName: string, original: string): string => {
-    const text = withoutPublicMarks(original);
+    const text = withoutDiagramComments(withoutPublicMarks(original));
     const isKept = (line: string): boolean => isImportedLinePublic(line, fileName);
     const signed = extractKeptLines(text).every(isKept) ? text : filterKeptLines(text, isKept);
     return withHashedFormerTitles(mayPublish(written, "names") ? signed : withoutNames(signed));
@@ -101,7 +102,8 @@ export function redactSeason(
     minuted.some((session) => !unminuted.includes(session) && minutesFileOf(session.fileName) === fileName),
   );
   const files = [...stored.files, ...minutes].map((file) => {
-    const text = publish(file.fileName, file.source);
+    const isLeftOut = isPrivatePage(file.fileName, file.source, written) && !isPrivateFile(file.source);
+    const text = isLeftOut ? asPrivateFile(file.source) : publish(file.fileName, file.source);
     return text === file.source ? file : { ...file, source: text };
   });
   const settings = stored.source && publish("season.md", stored.source);
@@ -115,7 +117,7 @@ export function redactSeason(
     (file) => file.source !== "" && !minuted.some(({ fileName }) => minutesFileOf(fileName) === file.fileName),
   );
   const privateFiles = [
-    ...stored.files.filter((file) => isPrivateFile(file.source)),
+    ...files.filter((file) => isPrivateFile(file.source)),
     ...written.sessions.filter(({ isPrivate }) => isPrivate),
   ].map(({ fileName }) => fileName);
   const privatePages = Object.keys(stored.pages).filter((name) => !pages.some(([shown]) => shown === name));

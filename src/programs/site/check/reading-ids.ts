@@ -51,5 +51,5 @@ export const readingIdDoubts = ({ folder, season }: RedactedFolder): readonly Do
         ),
       )
       // The session's text is not in doubt, so it must not be moved.
-      .map((doubt) => ({ ...doubt, answers: () => ({ public: doubt.answers().public }) })),
+      .map((doubt) => ({ ...doubt, answers: () => ({ ...doubt.answers(), moves: [] }) })),
   );

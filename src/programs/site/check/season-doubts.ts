@@ -11,24 +11,26 @@ import { parseDestination } from "#reading/model/destination";
 import { findNamedFile } from "#reading/model/file-names";
 import type { Note } from "#reading/model/note";
 import type { Season, Session } from "#reading/model/session";
-import { mayPublish, minutesFileOf } from "#reading/publishing/audience";
+import { mayPublish, minutesFileOf, movedTextFileOf } from "#reading/publishing/audience";
 import { callTest } from "#reading/publishing/calls";
 import { doubtReasons, type GateRules, publicComment, taggedLinesIn } from "#reading/publishing/gate";
 import { saysMinutes, saysPrivate } from "#reading/publishing/labels";
 import { withoutCopiedLabels } from "#reading/publishing/note-link-labels";
-import { hasPrivateTag, privatePoints, withoutPrivateTags } from "#reading/publishing/privacy";
+import { hasPrivateTag, privatePoints, publicSession, withoutPrivateTags } from "#reading/publishing/privacy";
 import { isPrivateFile } from "#reading/publishing/private-files";
 import { hasBegun } from "#reading/minutes/public-minutes";
 import { remarksFileOf } from "#reading/remarks/attach-remarks";
 import { extractKeptLines } from "#reading/session/kept-lines";
 import type { SessionFile } from "#reading/session/session-file";
-import { type Doubt, fileDoubts, lineDoubt, nameDoubts, roomDoubts, type StoredFile } from "./doubts";
+import { type Doubt, fileDoubts, leftoverDoubt, lineDoubt, nameDoubts, roomDoubts, type StoredFile } from "./doubts";
 import { importedLineTest } from "./imported-lines";
+import { hiddenPointsIn, leftoverLines, linesOnPrivateSteps, privateAnchorTest } from "./leftovers";
 import type { SeasonFolder } from "../read/read-season-folder";
 
 export const publishesMinutesOf = (season: Season, session: Session, now: number): boolean =>
   mayPublish(season, "minutes") && hasBegun(session, now);
 
+/** Also applies to a session's file. */
 export const isPrivatePage = (name: string, text: string, { audience }: Season): boolean =>
   isPrivateFile(text) ||
   hasPrivateTag(name) ||
@@ -41,12 +43,19 @@ export interface SeasonGate {
   readonly doubts: readonly Doubt[];
   /** A page is published only if a link leads to it, which `followFileLinks` finds out. */
   readonly pageDoubts: (name: string) => readonly Doubt[];
+  /** Those of the pages that a text mentions, and of the text that only a meeting or an export would show. */
+  readonly otherDoubts: () => readonly Doubt[];
 }
+
+const wordsOfName = (path: string): string =>
+  safeDecodeUri(path)
+    .replace(/^.*\/|\.\w+$/g, "")
+    .replace(/[_-](?=\p{L})/gu, " ");
 
 const headingsIn = (texts: readonly string[]): readonly string[] =>
   texts
     .flatMap((text) => text.match(/(?<=^#{1,6} ).*/gm) ?? [])
-    .map((title) => lettersAndDigits(withoutPrivateTags(title)));
+    .map((title) => lettersAndDigits(withoutPrivateTags(title).replace(/\{#.*\}/, "")));
 
 /** `season` has the website's audience. `notes` are those in the group's folder. */
 export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly Note[], now: number): SeasonGate {
@@ -57,11 +66,7 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
     ...Object.entries(pages).map(([fileName, text]) => ({ fileName, source: text })),
   ];
   const privateFiles = all.filter(
-    (file) =>
-      file.fileName !== "season.md" &&
-      (Object.hasOwn(pages, file.fileName)
-        ? isPrivatePage(file.fileName, file.source, season)
-        : isPrivateFile(file.source) || hasPrivateTag(file.fileName)),
+    (file) => file.fileName !== "season.md" && isPrivatePage(file.fileName, file.source, season),
   );
   const textsIn = (some: readonly SessionFile[]): readonly string[] => some.map((file) => file.source);
   const hasCall = mayPublish(season, "call-links")
@@ -79,15 +84,20 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
     contacts: season.audience === "internal" ? undefined : [season.ask ?? ""],
     withholdsMinutes: !mayPublish(season, "minutes"),
     checksImportedLines: true,
+    omitsDiagramComments: true,
     taggedLines: new Set([
       ...taggedLinesIn([...textsIn([...all, ...ignored]), ...hiddenPoints.map(({ text }) => `${text} #private`)]),
       ...privateQuestions,
     ]),
   };
-  const shownHeadings = new Set(headingsIn(textsIn(all.filter((file) => !privateFiles.includes(file)))));
-  const hiddenHeadings = headingsIn(
-    textsIn(ignored.filter(({ fileName }) => !fileName.startsWith(minutesFileOf("")))),
-  ).filter((key) => !shownHeadings.has(key));
+  const shownText = withLineFeeds(textsIn(all.filter((file) => !privateFiles.includes(file))).join("\n"));
+  const movedText = withLineFeeds(
+    textsIn(ignored.filter(({ fileName }) => !fileName.startsWith(minutesFileOf("")))).join("\n"),
+  );
+  const shownHeadings = new Set(headingsIn([shownText]));
+  const hiddenHeadings = headingsIn([movedText]).filter((key) => !shownHeadings.has(key));
+  const movedPoints = hiddenPointsIn(movedText, shownText);
+  const hasPrivateAnchor = privateAnchorTest(movedText, shownText);
   const names = all.map(({ fileName }) => fileName);
 
   /** A link's label and its anchor are published, and may well say what it leads to. */
@@ -98,8 +108,11 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
     const anchor = safeDecodeUri(/#(?!\^|%5E|page=)(.+)$/.exec(href)?.[1] ?? "").replace(/^section-|--\d+$/g, "");
     const namesVaultHeading = anchor !== "" && linked !== "" && findNamedFile(linked, names) === undefined;
     if (namesVaultHeading || withoutCopiedLabels(written) !== written) return true;
-    if (anchor !== "" && !/^https?:/.test(href) && hiddenHeadings.includes(lettersAndDigits(anchor))) return true;
+    const quoted = [anchor, /^\[(.*?)\]/.exec(written)?.[1] ?? ""].map(lettersAndDigits);
+    if (anchor !== "" && !/^https?:/.test(href) && quoted.some((each) => hiddenHeadings.includes(each))) return true;
     const to = parseDestination(href);
+    // A page's name raises a doubt about the page itself.
+    if (to.kind === "file" && !/\.md$/i.test(to.path)) return saysPrivate(wordsOfName(to.path));
     if (to.kind === "file") return privateFiles.some(({ fileName }) => fileName === findNamedFile(to.path, names));
     const hidden = season.sessions.filter(({ isPrivate }) => isPrivate);
     if (to.kind === "session") return hidden.some(({ id }) => id === to.id);
@@ -114,7 +127,9 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
 
   const isImportedLinePublic = importedLineTest(stored);
   const doubtsOf = (found: SessionFile, own: GateRules = rules): readonly Doubt[] => {
-    const file: StoredFile = { ...found, folder };
+    const isSession = season.sessions.some(({ fileName }) => fileName === found.fileName);
+    const file: StoredFile = { ...found, folder, isSession };
+    const moved = ignored.find(({ fileName }) => fileName === movedTextFileOf(file.fileName))?.source ?? "";
     const text = withLineFeeds(file.source);
     const omitted = extractKeptLines(text).filter((line) => !isImportedLinePublic(line, file.fileName));
     const lines = text.split("\n").map((line) => (omitted.includes(line) ? "" : line));
@@ -122,11 +137,17 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
     const linking = (shown.includes("[") ? readInlines(shown) : [])
       .filter((link) => leadsToPrivate(link, shown))
       .map(({ from }) => shown.slice(0, from).split("\n").length - 1)
+      .concat(lines.flatMap((line, at) => (hasPrivateAnchor(line) ? at : [])))
       .filter((line) => !lines[line]?.includes(publicComment));
     return [
       ...fileDoubts(file, own, shown),
       ...(mayPublish(season, "call-links") ? [] : roomDoubts(file)),
-      ...[...new Set(linking)].map((line) => lineDoubt(file, line, "This links to something that may be private.")),
+      ...[...new Set(linking)].map((line) =>
+        lineDoubt(file, line, "repeat", "This links to something that may be private."),
+      ),
+      ...leftoverLines(shown, withLineFeeds(moved), movedPoints).map((line) =>
+        leftoverDoubt(file, line, "This belongs to text that is private."),
+      ),
     ];
   };
 
@@ -140,24 +161,26 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
       ...questionFilesOf(session, files),
       ...session.readings.flatMap((reading) => remarksFileOf(reading, files) ?? []),
     ];
-    const withdrawn = withholdsMinutes
-      ? []
-      : [...withdrawnQuestions(session, notes), ...hiddenPoints].map(({ id }) => `<!-- point: ${id} `);
+    const withdrawn = withholdsMinutes ? [] : withdrawnQuestions(session, notes).map(({ id }) => `<!-- point: ${id} `);
     const withdrawals = own.flatMap((file) =>
       withLineFeeds(file.source)
         .split("\n")
-        .flatMap((text, line) => {
-          if (!withdrawn.some((start) => text.startsWith(start))) return [];
-          const doubt = lineDoubt(
-            { ...file, folder },
-            line,
-            "These are the minutes of a question that is private or no longer shared.",
-            "minutes",
-          );
-          return { ...doubt, answers: () => ({ private: doubt.answers().private }) };
-        }),
+        .flatMap((text, line) =>
+          withdrawn.some((start) => text.startsWith(start))
+            ? leftoverDoubt({ ...file, folder }, line, "These are the minutes of a question that is no longer shared.")
+            : [],
+        ),
     );
+    const onPrivateSteps = publicSession(session).readings.flatMap((shown) => {
+      const file = remarksFileOf(shown, files);
+      const { plan = [] } = session.readings.find(({ id }) => id === shown.id) ?? {};
+      if (!file || privateFiles.includes(file)) return [];
+      return linesOnPrivateSteps(withLineFeeds(file.source), plan, shown.plan ?? []).map((line) =>
+        leftoverDoubt({ ...file, folder }, line, "This belongs to a step that is private."),
+      );
+    });
     return [
+      ...onPrivateSteps,
       ...own.flatMap((file) => doubtsOf(file, { ...rules, withholdsMinutes })),
       ...withdrawals,
       ...others
@@ -166,23 +189,42 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
     ];
   };
 
-  return {
-    rules,
-    doubts: [
-      ...doubtsOf({ fileName: "season.md", source }),
-      ...season.sessions.filter(({ isPrivate }) => !isPrivate).flatMap(sessionDoubts),
-    ],
-    pageDoubts(fileName) {
-      const file = { folder, fileName, source: pages[fileName] ?? "" };
-      const name = fileName.replace(/\.md$/i, "").replace(/[_-](?=\p{L})/gu, " ");
-      const isMinutes = rules.withholdsMinutes && [name, propertyIn(file.source, "title")].some(saysMinutes);
-      const reason = isMinutes
-        ? doubtReasons.minutes
-        : saysPrivate(name) && "This file's name suggests that it is private.";
-      const named = reason
-        ? nameDoubts(file, reason).map((doubt) => ({ ...doubt, isMovable: isMinutes === true }))
-        : [];
-      return [...named, ...doubtsOf(file)];
-    },
+  const pageDoubts = (fileName: string): readonly Doubt[] => {
+    const file = { folder, fileName, source: pages[fileName] ?? "" };
+    const name = wordsOfName(fileName);
+    const isMinutes = rules.withholdsMinutes && [name, propertyIn(file.source, "title")].some(saysMinutes);
+    const reason = isMinutes
+      ? doubtReasons.minutes
+      : saysPrivate(name) && "This file's name suggests that it is private.";
+    return [...(reason ? nameDoubts(file, reason) : []), ...doubtsOf(file)];
   };
+
+  const sessions = season.sessions.filter(
+    ({ isPrivate, fileName }) => !isPrivate && !privateFiles.some((file) => file.fileName === fileName),
+  );
+  const otherDoubts = (): readonly Doubt[] => {
+    const mentioned = `about ${shownText}`.toLowerCase();
+    const unpublished = sessions.flatMap((each) =>
+      publishesMinutesOf(season, each, now) ? [] : minutesFileOf(each.fileName),
+    );
+    return [
+      ...all
+        .filter((file) => Object.hasOwn(pages, file.fileName) && !privateFiles.includes(file))
+        .flatMap(({ fileName }) => {
+          const stem = fileName.slice(0, -".md".length).toLowerCase();
+          const isMentioned = [stem, encodeURI(stem)].some((each) => mentioned.includes(each));
+          return pageDoubts(fileName).filter(({ ignoresPublicMark }) => isMentioned || ignoresPublicMark);
+        }),
+      // The website omits most imported lines, but a meeting shows them.
+      ...all
+        .filter((file) => !privateFiles.includes(file) && extractKeptLines(file.source).length > 0)
+        .flatMap((file) => fileDoubts({ ...file, folder }, { hasCall, omitsDiagramComments: true })),
+      ...ignored
+        .filter(({ fileName }) => unpublished.includes(fileName))
+        .flatMap((file) => doubtsOf(file, { hasCall, omitsDiagramComments: true })),
+    ];
+  };
+
+  const doubts = [...doubtsOf({ fileName: "season.md", source }), ...sessions.flatMap(sessionDoubts)];
+  return { rules, doubts, pageDoubts, otherDoubts };
 }

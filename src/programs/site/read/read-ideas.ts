@@ -2,8 +2,8 @@
 import { join, resolve } from "node:path";
 import { type Idea, ideasFileName, mergeIdeas } from "#reading/ideas/idea";
 import { readIdeas } from "#reading/ideas/read-ideas";
-import { doubtReasons, doubtsInYaml } from "#reading/publishing/gate";
-import type { Doubt } from "../check/doubts";
+import { doubtsInYaml } from "#reading/publishing/gate";
+import { type Doubt, lineDoubt } from "../check/doubts";
 import { readText } from "../files";
 import { createLabRegistry, findUserLabs, shippedLabs } from "./read-labs";
 
@@ -16,6 +16,12 @@ export interface IdeaCatalogue {
   readonly problems: readonly string[];
 }
 
+/** `folder` is a project's `sessions`. */
+export async function ideaDoubts(folder: string): Promise<readonly Doubt[]> {
+  const file = { folder, fileName: ideasFileName, source: (await readText(join(folder, ideasFileName))) ?? "" };
+  return doubtsInYaml(file.source).map(({ line, kind }) => lineDoubt(file, line, kind));
+}
+
 export async function readIdeaCatalogue(installation: string, projects: readonly string[]): Promise<IdeaCatalogue> {
   const labs = await findUserLabs(projects.map((project) => join(project, "labs")));
   const registry = createLabRegistry([...shippedLabs, ...labs.map(({ description }) => description)]);
@@ -25,13 +31,7 @@ export async function readIdeaCatalogue(installation: string, projects: readonly
     const isBuiltIn = root === resolve(installation);
     const source = (await readText(path)) ?? "";
     const { ideas, problems } = readIdeas(source, registry, catalogue.ideas);
-    const doubts = (isBuiltIn ? [] : doubtsInYaml(source)).map(({ line, kind }) => ({
-      path,
-      line,
-      reason: doubtReasons[kind],
-      isMovable: kind === "tag" || kind === "comment",
-      answers: () => ({}),
-    }));
+    const doubts = isBuiltIn ? [] : await ideaDoubts(join(root, "sessions"));
     catalogue = {
       ideas: mergeIdeas([catalogue.ideas, ideas]),
       own: isBuiltIn ? [] : [...catalogue.own, ...ideas],

@@ -4,4 +4,5 @@ export { selectNotes } from "#reading/export/note-selections";
 export { toPlainText } from "#reading/export/plain-text";
 export { publicNotebook } from "#reading/export/public-notebook";
 export { sharedQuestions } from "#reading/meeting/shared-questions";
+export { publicQuestion } from "#reading/publishing/public-question";
 export { allPublished } from "#reading/publishing/withheld-passages";

@@ -2,9 +2,10 @@
 // email, a GitHub issue or text for a chat.
 import { collapseWhitespace } from "#base/text";
 import { questionMessage } from "#reading/chat/message-format";
-import { publicQuestion } from "#reading/publishing/public-question";
+import { ignoring } from "#programs/wire/failures";
 import { deliverQuestion } from "#programs/wire/question-url";
 import { htmlElement, quietButton } from "../platform/html-element";
+import { importWithRetry } from "../platform/import-with-retry";
 import { announceFailure } from "../ui/status";
 import { pageDrafts } from "../notes/page-drafts";
 import { copyToClipboard, openInNewTab } from "./browser";
@@ -16,8 +17,11 @@ const QUOTATION_LENGTH_MAX = 200;
 /** The library of guides and past meetings have no form. */
 const findForm = (): HTMLFormElement | null => document.querySelector("form.site-ask");
 
+const loadGate = () => importWithRetry(() => import("../platform/privacy-filter"));
+
 async function send({ route, ...question }: RpcParams<typeof askHostContract, "sendQuestion">): Promise<string> {
   const { ask, session = "", title = "" } = findForm()?.dataset ?? {};
+  const { publicQuestion } = await loadGate();
   return deliverQuestion(questionMessage(publicQuestion(question), new URL(session, location.href).href), {
     destination: route === "copy" ? undefined : ask,
     sessionTitle: title,
@@ -46,6 +50,8 @@ export function enableQuestionForm(makeRoom: () => void): void {
   const name = form?.querySelector("input");
   if (!form || !field || !name) return;
   form.addEventListener("focusin", makeRoom);
+  // A browser lets a page copy or open a tab only just after a click, so the gate has to be loaded by then.
+  form.addEventListener("focusin", () => void loadGate().catch(ignoring("sending tries again")), { once: true });
   const status = form.querySelector("[role=status]");
   const discardDraft = keepAsDraft(field);
   // The page cannot tell whether the message was sent, so the question stays until the member clears it.

@@ -27,8 +27,8 @@ vi.mock("#programs/site/publishing", () => ({
       world.disk.put(`${out}/index.html`, "Words.");
     },
   }),
-  movePrivateText: async () => [],
-  undoMove: () => {},
+  doubtsInSeason: async () => [],
+  movedPassages: async () => [],
   withBorrowedGuides: async (folders: readonly string[]) => folders,
   readFolders: async () => [],
   keepOutOfGit: async () => [],
@@ -164,6 +164,7 @@ const cases: Readonly<Record<CommandName, Case | readonly Case[]>> = {
   markRead: { ...silent, given: withNotes },
   markUnread: { ...silent, given: withNotes },
   makePrivate: { ...silent, mayFail: /Select some text/ },
+  makePublic: silent,
   movePrivateText: silent,
   moveSeason: asks,
   newHighlight: asks,

@@ -128,8 +128,8 @@ describe("the code", () => {
     // All but output-folder keep the group's own files and repository in order.
     expect(filesMatching(write, "site", "host/node")).toEqual(
       [
-        "compat/move-private-text",
         "check/doubts",
+        "move/restore",
         "read/read-season-folder",
         "write/ignore-rule",
         "write/output-folder",

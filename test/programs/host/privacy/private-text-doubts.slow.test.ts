@@ -49,7 +49,7 @@ async function openSeason(body: string, ...answers: string[]) {
     if (kind === "error") expect.soft(title).toBe("");
     if (kind === "input") return "site";
     if (kind === "notification") return undefined;
-    if (!labels.some((label) => /^(?:Make private|This is public|Keep)$/.test(label)))
+    if (!labels.some((label) => /^(?:Make private|This |Only |SECRET|- SECRET)/.test(label)))
       return labels.find((label) => /^(?:Publish|Write)/.test(label));
     dialogs.push({ title, detail, labels: labels.filter(Boolean) });
     return answers.shift();
@@ -91,14 +91,21 @@ describe("the dialog that stops publishing", () => {
 
   const marked = "PLAIN1. <!-- SECRET -->\n\n## Ours #private\n\nSECRET.\n\n## Next\n\nPLAIN2.";
 
-  it("moves everything at once on Move All Private Text", async () => {
-    const { run, dialogs, wordsOnSite, ownBody } = await openSeason(marked, "Move All Private Text", "Keep");
+  it("asks how much a comment and a tagged heading cover", async () => {
+    const answers = ["Make private…", "Only the comment", "Make private…", "This section"];
+    const { run, dialogs, wordsOnSite, ownBody } = await openSeason(marked, ...answers);
     await run("publishSeason");
-    expect(dialogs.map(({ labels }) => labels)).toEqual([
-      ["Make private", "Move All Private Text"],
-      ["Keep", "Undo"],
-    ]);
+    expect(dialogs[3]?.labels).toEqual(["This section", "Everything from here down"]);
     expect([wordsOnSite(), await ownBody()]).toEqual([["PLAIN1", "PLAIN2"], marked]);
+  });
+
+  it("moves the quoted line on Move All Private Text, and of a section only the call", async () => {
+    const joining = "## Joining\n\nPLAIN1.\n\nSECRET https://zoom.us/j/5551234567\n\nPLAIN2.";
+    const body = `Ring SECRET on +44 7700 900123 (confidential)\n\n${joining}`;
+    const { run, dialogs, wordsOnSite } = await openSeason(body, "Move All Private Text");
+    await run("publishSeason");
+    expect([dialogs.length, wordsOnSite()]).toEqual([1, ["PLAIN1", "PLAIN2"]]);
+    expect(world.generatedText()).toMatch(/1-a\.md:\n {2}SECRET https\S+\n$/);
   });
 
   it("changes nothing when it is cancelled", async () => {
@@ -109,30 +116,11 @@ describe("the dialog that stops publishing", () => {
   });
 });
 
-describe("Move Private Text", () => {
+it("Move Private Text asks without publishing, and Make Text Public Again puts a passage back", async () => {
   const body = "PLAIN1.\n\n- SECRET #private\n- PLAIN2";
-
-  it.each(["Keep", undefined])("lists what it has moved, and leaves it there after %s", async (answer) => {
-    const { run, files, ownBody } = await openSeason(body, ...(answer ? [answer] : []));
-    await run("movePrivateText");
-    expect(world.generatedText()).toMatch(/1-a\.md:\n {2}- SECRET #private\n$/);
-    expect([files()["1-a.md"], await ownBody()]).toEqual([session(1, "PLAIN1.\n\n- PLAIN2"), body]);
-  });
-
-  it("restores every file on Undo, and does not suggest an answer that a tag cannot have", async () => {
-    const { run, files, dialogs } = await openSeason(body, "Undo");
-    const before = files();
-    await run("movePrivateText");
-    const { "members-only/.gitignore": _, ...after } = files();
-    expect([dialogs.length, after, world.messages]).toEqual([1, before, []]);
-  });
-
-  it("shows the first line that it has left to its author", async () => {
-    const { run } = await openSeason(`${body}\n\n## Later\n\nAnn is leaving (confidential).`, "Keep");
-    await run("movePrivateText");
-    expect([world.opened.at(-1), world.messages]).toEqual([
-      expect.stringMatching(/1-a\.md:16$/),
-      [expect.stringContaining("may be private too")],
-    ]);
-  });
+  const { run, files, ownBody, wordsOnSite } = await openSeason(body, "Make private", "- SECRET #private");
+  await run("movePrivateText");
+  expect([files()["1-a.md"], await ownBody(), wordsOnSite()]).toEqual([session(1, "PLAIN1.\n\n- PLAIN2"), body, []]);
+  await run("makePublic");
+  expect([files()["1-a.md"], await ownBody()]).toEqual([session(1, body), body]);
 });

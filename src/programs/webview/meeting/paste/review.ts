@@ -5,7 +5,8 @@ import { asks, type PastedMessage, type PastedQuestion } from "#reading/chat/pas
 import type { PastedRecap } from "#reading/chat/pasted-recap";
 import { questionKey } from "#reading/model/question-key";
 import { placeNamedIn } from "#reading/meeting/typed-line";
-import { hasPrivateMarks } from "#reading/publishing/privacy";
+import { passesGate } from "#reading/publishing/gate";
+import { hasPrivateMarks, hasPrivateTag } from "#reading/publishing/privacy";
 import { type Additions, type AgendaSession, authorLengthMax, questionLengthMax } from "#programs/wire/meeting";
 import { linkedSession, nextSession, sessionNamedIn } from "./destination";
 
@@ -111,7 +112,8 @@ function phoneDoubt(texts: readonly string[]): string | undefined {
 function obstacleTo({ text, passage = "" }: PastedQuestion, isDuplicate: boolean): string | undefined {
   if (text.trim() === "") return "It is empty.";
   if (text.length > questionLengthMax) return `It is longer than ${questionLengthMax.toLocaleString("en")} characters.`;
-  if (hasPrivateMarks(text + passage)) return "It has private text or a comment.";
+  if (hasPrivateTag(text) || hasPrivateMarks(passage) || !passesGate(`\n${text}`))
+    return "It may be private, or has a comment or a call's details.";
   return isDuplicate ? "It is already on the agenda." : undefined;
 }
 

@@ -73,7 +73,7 @@ interface Props extends RunPort {
 }
 
 const privacyNotice =
-  "This question is not sent to a model, because it is private, or is about private text or the session’s own.";
+  "This question is not sent to a model, because it is private, or is about private text or the session’s own. If a line only looks private, end it with <!-- public -->.";
 
 export function AnswerView(props: Props): JSX.Element {
   const { thread, root, close, kept, paper, passage, labs, take, isCovered } = props;

@@ -1,20 +1,23 @@
-// The one move that an existing season needs. Words that start with "qq" were withheld by 0.13, and "zz" published.
-import { existsSync, readdirSync, readFileSync, writeFileSync } from "node:fs";
+// Moving a season's private text, and putting it back. Words that start with "qq" are private, and "zz" public.
+import { chmodSync, existsSync, readdirSync, readFileSync, statSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import { expect, it } from "vitest";
 import { readMinutes } from "#reading/minutes/minutes";
 import { readNotes } from "#reading/notes/notes";
-import { undoMove } from "#programs/site/publishing";
+import { movedTextBetween } from "#reading/season/moved-text";
+import { movedPassages, undoMove } from "#programs/site/publishing";
 import { readSeasonFolder } from "#programs/site/read/read-season-folder";
-import { clubFolder, type Files, reading, registry, season, session } from "../club-folder";
-import { moveLosingNothing, publishable } from "../publishable";
+import { clubFolder, type Files, reading, registry, season, session } from "./club-folder";
+import { moveLosingNothing, publishable } from "./publishable";
 
 const body = `## Agenda
 
 - zzwelcome
 - qqann is leaving #private
 
-zzpen. %% qqbo has not read it. %% See [it](#qqrent-costs).
+zzpen. %% qqbo has not read it. %%
+
+See [it](#qqrent-costs).
 
 ## qqrent costs #private
 
@@ -60,7 +63,7 @@ const contentsOf = (folder: string): Files =>
       .map((path) => [path, readFileSync(join(folder, "..", path), "utf8")]),
   );
 
-it("publishes what 0.13 did, and nothing that it withheld", async () => {
+it("publishes every public word, and no private one", async () => {
   const folder = clubFolder(files);
   await expect(publishable(folder)).rejects.toThrow("--move-private");
   const moved = await moveLosingNothing(folder);
@@ -95,27 +98,47 @@ it("gives the minutes a file of their own, which an internal site publishes", as
   expect(wordsIn((await publishable(folder, "internal")).text, "qq")).toEqual(["qqminute"]);
 });
 
-it("can be undone, byte for byte", async () => {
-  const folder = clubFolder({ ...files, "1-a.md": files["1-a.md"]!.replaceAll("\n", "\r\n") });
+it("can put every passage back, byte for byte", async () => {
+  const text = files["1-a.md"]!.replace(/## Minutes[^]*(?=## Discussion)/, "").replaceAll("\n", "\r\n");
+  const folder = clubFolder({ ...files, "season.md": season(), "1-a.md": text });
   const before = contentsOf(folder);
   await moveLosingNothing(folder);
   expect(contentsOf(folder)).not.toEqual(before);
-  undoMove(folder);
+  for (let left = await movedPassages(folder); left[0]; left = await movedPassages(folder)) left.at(-1)!.restore();
   expect(contentsOf(folder)).toEqual(before);
-  expect(() => undoMove(folder)).toThrow("no move to undo");
 });
 
-it("undoes nothing once a file has been edited", async () => {
-  const folder = clubFolder(files);
+it.each([
+  ["its neighbours are still there", "New.\n\nOne.\n\nThree.", "New.\n\nOne.\n\nqqa is ill. #private\n\nThree."],
+  ["its neighbours have gone", "New.", "New.\n\nqqa is ill. #private"],
+])("puts one passage back after an edit, if %s", async (_, edited, restored) => {
+  const folder = clubFolder({
+    "1-a.md": session(1, "One.\n\nqqa is ill. #private\n\nThree.\n\nqqb is late. #private"),
+  });
   await moveLosingNothing(folder);
-  writeFileSync(join(folder, "1-a.md"), session(1, "New words."));
-  const before = contentsOf(folder);
-  expect(() => undoMove(folder)).toThrow("has changed it");
-  expect(contentsOf(folder)).toEqual(before);
+  writeFileSync(join(folder, "1-a.md"), session(1, edited));
+  (await movedPassages(folder))[0]!.restore();
+  expect(readFileSync(join(folder, "1-a.md"), "utf8")).toBe(session(1, restored));
+  expect((await movedPassages(folder)).map(({ text }) => text)).toEqual(["qqb is late. #private"]);
+});
+
+it("a script's undo leaves a passage that has no mark, because nothing would stop it", async () => {
+  const whole = session(1, "One.\n\nqqa is ill.\n\nThree.\n\nqqb is late. #private");
+  const shown = session(1, "One.\n\nThree.");
+  const folder = clubFolder({ "1-a.md": shown, "members-only/1-a.md": movedTextBetween(whole, shown) });
+  await undoMove(folder);
+  expect(wordsIn(readFileSync(join(folder, "1-a.md"), "utf8"), "qq")).toEqual(["qqb"]);
 });
 
 it("leaves a season without private text alone, with its answers and its links", async () => {
   const text = "## Plan\n\nJoin https://discord.gg/abcdefg <!-- public -->\n\nSee [[1-a#Plan]].";
   const folder = clubFolder({ "1-a.md": session(1, text) });
   expect([await moveLosingNothing(folder), existsSync(join(folder, "members-only"))]).toEqual([[], false]);
+});
+
+it.skipIf(process.platform === "win32")("gives moved text the permissions of its source", async () => {
+  const folder = clubFolder({ "1-a.md": session(1, "qqa is ill. #private") });
+  chmodSync(join(folder, "1-a.md"), 0o600);
+  await moveLosingNothing(folder);
+  expect(statSync(join(folder, "members-only/1-a.md")).mode & 0o777).toBe(0o600);
 });

@@ -1,10 +1,11 @@
 // Shards of a random search (`hunt`) or a parameter sweep: the `--shard` option, and the files that shards write and
 // `--merge` reads.
-import { readFileSync } from "node:fs";
+import { accessSync, readFileSync } from "node:fs";
+import { dirname } from "node:path";
 import { errorMessage } from "#base/errors";
 import { type Shard, singleShard } from "#simulator/lab-kit/work-shard";
 import { decodeText } from "#reading/decode-text";
-import { replaceFiles } from "#programs/site/write/write-files";
+import { explainingFailure, replaceFiles } from "#programs/site/write/write-files";
 import { UsageError } from "./arguments";
 import { loadedUserFile } from "./user-lab";
 
@@ -30,6 +31,8 @@ export function writeOutput(text: string, file: string | undefined): void {
     process.stdout.write(text);
     return;
   }
+  // A mistyped folder is reported, not created.
+  explainingFailure(file, () => accessSync(dirname(file)));
   replaceFiles([[file, text]]);
 }
 

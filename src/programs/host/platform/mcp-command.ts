@@ -3,7 +3,6 @@
 import * as vscode from "vscode";
 import { decodeUnicode } from "#base/unicode";
 import { ignoring } from "#programs/wire/failures";
-import { writeUngated } from "./editor-file";
 
 type Installation = Pick<vscode.ExtensionContext, "extensionUri" | "globalStorageUri">;
 
@@ -22,7 +21,7 @@ const launcherOf = ({ globalStorageUri }: Installation): vscode.Uri =>
 /** Writes the launcher, and returns the command that runs it. The editor's API cannot make a file executable. */
 export async function writeMcpLauncher(installation: Installation) {
   const launcher = launcherOf(installation);
-  await writeUngated(launcher, launcherScript(installation));
+  await vscode.workspace.fs.writeFile(launcher, new TextEncoder().encode(launcherScript(installation)));
   // Without `call`, cmd drops the quotes around a path that has a bracket.
   return isWindows()
     ? { command: "cmd.exe", args: ["/d", "/c", "call", launcher.fsPath] }

@@ -16,11 +16,17 @@ export function probePort(port: number): Promise<number | undefined> {
 
 const PORTS_TRIED = 10;
 
-/** Returns `usual` or the next free port, so that the choice is the same whenever the same ports are taken. */
-export async function freePortFrom(usual: number): Promise<number> {
+/**
+ * Starts a server on `usual` or the next free port, so that the choice is the same whenever the same ports are taken.
+ * Another process may take a port between the probe and the start.
+ */
+export async function startOnFreePort<T>(usual: number, start: (port: number) => Promise<T>): Promise<[T, number]> {
   for (let port = usual; port < usual + PORTS_TRIED; port++) {
-    const free = await probePort(port);
-    if (free !== undefined) return free;
+    try {
+      if ((await probePort(port)) !== undefined) return [await start(port), port];
+    } catch (error) {
+      if (!String(error).includes("EADDRINUSE")) throw error;
+    }
   }
   throw new Error(`Ports ${usual} to ${usual + PORTS_TRIED - 1} are all in use.`);
 }

@@ -3,7 +3,7 @@ import { readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import type { ServedEditor } from "./choices";
 import { installEditor } from "./installation";
-import { freePortFrom, LOOPBACK, probePort } from "./ports";
+import { LOOPBACK, probePort, startOnFreePort } from "./ports";
 import { prepareDataFolder, readToken, tokenFileIn } from "./reader-folders";
 import { installVsix, type Profile, type Server, startServer } from "./server";
 
@@ -54,11 +54,12 @@ export async function serveEditor(request: EditorRequest): Promise<Server> {
   prepareDataFolder(dataFolder);
   const profile = readerProfile(dataFolder, process.env);
   await installVsix(editor, profile, vsix);
-  const port = await freePortFrom(USUAL_PORT);
+  const flags = ["--connection-token-file", tokenFileIn(dataFolder), "--default-folder", folder];
+  const [server, port] = await startOnFreePort(USUAL_PORT, (free) =>
+    startServer({ editor, profile, port: free, flags }),
+  );
   if (port !== USUAL_PORT)
     console.warn(`Port ${USUAL_PORT} is in use. Your tabs and layout will be back when it is free again.`);
-  const flags = ["--connection-token-file", tokenFileIn(dataFolder), "--default-folder", folder];
-  const server = await startServer({ editor, profile, port, flags });
   writeFileSync(runningFileIn(dataFolder), JSON.stringify({ pid: process.pid, port }));
   return {
     ...server,

@@ -96,6 +96,7 @@ export async function startServer({ editor, profile, port, flags, onOutput }: Se
 function untilListening(child: ChildProcess, onOutput: ServerOptions["onOutput"]): Promise<() => string> {
   return new Promise((listening, failed) => {
     let text = "";
+    let isListening = false;
     const fail = (why: string): void => {
       clearTimeout(timer);
       void stop(child).then(() => failed(new Error(`The server ${why}.\n${text}`)));
@@ -104,7 +105,10 @@ function untilListening(child: ChildProcess, onOutput: ServerOptions["onOutput"]
     const read = (chunk: Buffer): void => {
       text += String(chunk);
       onOutput?.(String(chunk));
+      // The server logs this error, and then neither listens nor exits.
+      if (!isListening && text.includes("EADDRINUSE")) return fail("could not listen");
       if (!text.includes("Extension host agent listening on")) return;
+      isListening = true;
       clearTimeout(timer);
       listening(() => text);
     };

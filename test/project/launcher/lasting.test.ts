@@ -1,11 +1,11 @@
 // What `npm start` keeps from one start to the next.
 import { once } from "node:events";
 import { existsSync, mkdirSync, readFileSync, rmSync, statSync, utimesSync, writeFileSync } from "node:fs";
-import { type AddressInfo, createServer } from "node:net";
+import { type AddressInfo, createServer, type Server } from "node:net";
 import { dirname, join } from "node:path";
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from "vitest";
 import { isBuildCurrent } from "../../../scripts/launcher/last-build";
-import { freePortFrom, LOOPBACK } from "../../../scripts/launcher/ports";
+import { LOOPBACK, probePort, startOnFreePort } from "../../../scripts/launcher/ports";
 import { dataFolderOf, prepareGroupFolder } from "../../../scripts/launcher/reader-folders";
 import { findRunningEditor, serveEditor } from "../../../scripts/launcher/serve-editor";
 import { temporaryFolder } from "#test/editor/paths";
@@ -46,9 +46,27 @@ it("a port that is in use gives way to a later one, until it is free again", asy
   const other = createServer().listen(0, LOOPBACK);
   await once(other, "listening");
   const { port } = other.address() as AddressInfo;
-  expect(await freePortFrom(port)).toBeGreaterThan(port);
+  expect((await startOnFreePort(port, async () => {}))[1]).toBeGreaterThan(port);
   await once(other.close(), "close");
-  expect(await freePortFrom(port)).toBe(port);
+  expect((await startOnFreePort(port, async () => {}))[1]).toBe(port);
+});
+
+it("two servers that both find a port free start on different ones", async () => {
+  const usual = (await probePort(0))!;
+  const bothHaveProbed = Promise.withResolvers<void>();
+  const tried: number[] = [];
+  const start = async (port: number) => {
+    if (tried.push(port) === 1) second = startOnFreePort(usual, start);
+    else bothHaveProbed.resolve();
+    await bothHaveProbed.promise;
+    const server = createServer().listen(port, LOOPBACK);
+    await once(server, "listening");
+    return server;
+  };
+  let second: ReturnType<typeof startOnFreePort<Server>> | undefined;
+  const started = [await startOnFreePort(usual, start), await second!];
+  for (const [server] of started) server.close();
+  expect([tried.slice(0, 2), new Set(started.map(([, port]) => port)).size]).toEqual([[usual, usual], 2]);
 });
 
 it("the build is used again until a source changes or disappears, or an output is missing", () => {

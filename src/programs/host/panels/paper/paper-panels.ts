@@ -31,7 +31,7 @@ import type { CoreServices } from "../../library/core";
 
 interface Dependencies extends Pick<CoreServices, "context" | "library" | "progress" | "resources"> {
   readonly drafts: Pick<Drafts, "all">;
-  readonly notes: Pick<NoteStore, "prepare">;
+  readonly notes: Pick<NoteStore, "prepare" | "updateDetails">;
   readonly paperFiles: PaperFiles;
 }
 
@@ -262,7 +262,7 @@ export class PaperPanels {
     await vscode.commands.executeCommand("vscode.openWith", file, viewTypes.paper, { viewColumn, preview: false });
   }
 
-  /** Writes only to the extension's storage. Rejects with a message for the user if the file is no PDF. */
+  /** Creates files only in the extension's storage. Rejects with a message for the user if the file is no PDF. */
   async #readingOf(opened: vscode.Uri): Promise<SessionReading> {
     const file = (await workingFileOf(opened)) ?? opened;
     const [entries, fingerprints] = await Promise.all([this.#services.library.openable(), fingerprintsOf(file)]);
@@ -271,7 +271,11 @@ export class PaperPanels {
     const content = await readPaperFile(opened);
     if (content.kind === "problem") throw new Error(content.sentence);
     const paper = await this.#services.library.standalonePapers.view(file, fingerprints);
-    return { entry: await currentEntry(this.#services.library, paper), reading: paper.id };
+    const entry = await currentEntry(this.#services.library, paper);
+    // A listed paper that had lost its file has just been linked to this one.
+    if (entry.pdf?.isInMyPapers)
+      await this.#services.notes.updateDetails(entry).catch(ignoring("the next save records the PDF's path"));
+    return { entry, reading: paper.id };
   }
 }
 

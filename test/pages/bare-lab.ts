@@ -30,6 +30,8 @@ export async function openBareLab(
       kept = state;
       return {};
     },
+    savedThread: () => ({ thread: "" }),
+    saveThread: () => ({}),
     openSession: () => ({}),
     sentences: () => ({ sentences: [] }),
     notes: () => ({ notes: [] }),

@@ -10,6 +10,31 @@ export const remarksSchema = z.custom<Remarks>((value) =>
   Array.isArray((value as Partial<Remarks> | undefined)?.remarks),
 );
 
+const sentences = z.readonly(z.array(z.string()));
+
+/** A model's simulation that has not passed yet, with what the next round needs. */
+export const unfinishedSimulationSchema = z.object({
+  consentKey: z.string(),
+  model: z.string(),
+  passage: z.optional(z.object({ start: z.int(), end: z.int() })),
+  drafting: z.object({
+    stage: z.enum(["check", "repair"]),
+    parts: z.object({
+      scope: z.string(),
+      omissions: z.string(),
+      source: z.string(),
+      remarks: z.record(z.string(), z.string()),
+    }),
+    repairs: z.int(),
+    reviews: z.int(),
+    reviewedSource: z.optional(z.string()),
+    findings: sentences,
+    cosmetic: sentences,
+    objections: sentences,
+  }),
+});
+export type UnfinishedSimulation = z.infer<typeof unfinishedSimulationSchema>;
+
 const commentarySchema = z.object({
   remarks: remarksSchema,
   model: z.string(),
@@ -18,6 +43,7 @@ const commentarySchema = z.object({
   deleted: z.array(z.string()),
   /** Why the paper has no simulation, if a model has said that it cannot have one. */
   noProtocol: z.optional(z.string()),
+  unfinished: z.optional(unfinishedSimulationSchema),
 });
 export type Commentary = z.infer<typeof commentarySchema>;
 
@@ -43,6 +69,8 @@ export const commentaryContract = {
     }),
     result: z.object({ lab: z.string() }),
   },
+  /** Stores the latest round of a simulation, or without `draft` discards it. So does adding the simulation. */
+  keepSimulationDraft: { params: z.extend(readingSchema, { draft: z.optional(unfinishedSimulationSchema) }) },
   recordNoProtocol: { params: z.extend(readingSchema, { reason: z.string().check(z.maxLength(1000)) }) },
   /** Writes it as a guide folder, once the user has confirmed. */
   shareCommentary: { params: readingSchema },

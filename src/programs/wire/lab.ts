@@ -97,6 +97,10 @@ export const labCoreContract = {
     params: z.object({ kind: z.enum(["svg", "png", "json", "shiviz", "csv"]), data: z.string(), name: z.string() }),
     result: statusSchema,
   },
+  /** Returns the latest thread of questions that were asked in this simulation's tab, in the form of a note's body. */
+  savedThread: { params: emptySchema, result: z.object({ thread: z.string() }) },
+  /** Stores the tab's thread. `base` is the version that it continues. */
+  saveThread: { params: z.object({ base: z.string(), thread: z.string() }) },
   /** Puts text on the clipboard. */
   copy: { params: z.object({ text: z.string() }) },
 } as const satisfies RpcContract;

@@ -86,6 +86,7 @@ export type ValueName =
   | `${Site} ${Id} view`
   | `${Page} notes`
   | `${Page} page` // the page's `PanelFields`
+  | `${Page} questions` // those of a simulation's own page
   | `${Page} run` // in `sessionStorage`
   | `${Page} ${RetiredPageValue}`;
 

@@ -41,7 +41,8 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
   onTestFinished(() => void (workspace.isTrusted = true));
   const { promise: rest, resolve: sendRest } = Promise.withResolvers<string>();
   const broken = tandemReply.replace("const clients =", "const clients = =");
-  const model = scriptedModel([tandemCommentary, [broken.slice(0, 900), rest], tandemReply, soundReview]);
+  const never = new Promise<string>(() => {});
+  const model = scriptedModel([tandemCommentary, [broken.slice(0, 900), rest], tandemReply, ["", never], soundReview]);
   world.languageModels = [model];
   let { page } = await window.openFile(`${folder}/tandem.pdf`);
   const pane = () => besideText(page);
@@ -64,6 +65,15 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
     sendRest(broken.slice(900));
   });
 
+  await step("a draft outlasts its window, unlisted, and continues with the round that was cut short", async () => {
+    await eventually(() => model.requests.length).toBe(4);
+    await window.reload();
+    ({ page } = window);
+    expect(Object.keys(saved())).toHaveLength(1);
+    await press(page, "Continue the simulation");
+    await eventually(() => model.requests[4]).toBe(model.requests[3]);
+  });
+
   await step("after a repair and a review, a card says what was checked", async () => {
     const card = pane().getByRole("region", { name: "The simulation is ready" });
     await card.getByRole("heading", { name: "Tandem now runs beside §2 and §3" }).waitFor();
@@ -71,6 +81,7 @@ test("a paper is explained and simulated in an untrusted folder, and is shared a
       /“The seat is sold at most once” holds in all [\d,]+ states[^]*Only S1 may crash[^]*Not checked/,
     );
     expect(model.requests[2]).toContain("does not compile");
+    expect(editor.disk.paths.filter((path) => path.includes("drafts/simulations"))).toEqual([]);
     await takePicture(page, "simulate-c-arrival");
     expect(await findings(page, "arrival", { within: ".beside" })).toEqual([]);
     await press(page, "Show me");

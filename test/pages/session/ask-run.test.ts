@@ -11,6 +11,7 @@ import { journal, setPaper } from "#test/support/papers/set-paper";
 import { wear } from "../player/colours";
 import { scriptedModel } from "#test/support/stand-in/language-models";
 import { world } from "#test/support/stand-in/vscode";
+import { home } from "#test/support/stand-in/window";
 import { findings } from "../findings";
 import { readAt, stageOf } from "../guide/article-parts";
 import { openWorkspace } from "../journeys/workspace";
@@ -161,16 +162,16 @@ export default protocol({
 });`;
 
 test("a sandboxed simulation answers in its own tab, outlasts an endless script, and keeps the answer", async () => {
-  const { window } = await openWorkspace(
+  const { editor, window } = await openWorkspace(
     { "labs/counters.lab.ts": withDraftMark(spinning) },
     { guides: "none", viewport },
   );
   const count = "request B count";
   const model = scriptedModel([script(count, count, count, count), script(count), "B counts {{step 1}}."]);
   world.languageModels = [model];
-  await window.act(({ labs }) =>
-    labs.open({ lab: "counters", scenario: "twice", step: 2 }, { source: { kind: "tab" } }),
-  );
+  const openTab = () =>
+    window.act(({ labs }) => labs.open({ lab: "counters", scenario: "twice", step: 2 }, { source: { kind: "tab" } }));
+  await openTab();
   await window.page.getByRole("button", { name: "Ask about this run" }).click();
   await ask(window.page, "about this run", "Can B count too?");
   await press(window.page, "Allow for this paper");
@@ -178,7 +179,10 @@ test("a sandboxed simulation answers in its own tab, outlasts an endless script,
   expect(model.requests[1]).toMatch(/<simulator>\n[^]*(?:took too long|does not end)/);
   await wear(window.page, "Dark Modern");
   await takePicture(window.page, "ask-run-tab");
-  await window.reload();
+  await editor.settled();
+  expect(editor.disk.textsUnder(`${home}/simulations`)["counters.questions.md"]).toContain("Can B count too?");
+  await window.act(() => window.activeTab.panel.dispose());
+  await openTab();
   await window.page.getByRole("button", { name: "Ask about this run" }).click();
   await press(window.page, "Can B count too?");
   await showsRun(window.page, "The model’s moves");

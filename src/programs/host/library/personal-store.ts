@@ -13,7 +13,7 @@ import { isReadByGroup, type PersonalFolder } from "./personal-folder";
 /** Returns the hidden folder of a personal folder. */
 export const storeIn = (home: vscode.Uri): vscode.Uri => vscode.Uri.joinPath(home, ".idsrg");
 
-const storedFolders = ["drafts/records", "drafts/plans", "versions"];
+const storedFolders = ["drafts/records", "drafts/plans", "drafts/simulations", "versions"];
 
 export class PersonalStore {
   readonly storage: vscode.Uri;

@@ -21,7 +21,9 @@ import { simulationsIn } from "#reading/remarks/remark";
 import { standaloneSeasonName } from "../library/built-in-sessions";
 import type { CoreServices } from "../library/core";
 import { markdownFor, type NoteFiles, noteFilesFor } from "../library/note-locations";
+import { withThreadsOf } from "#reading/ask/saved-threads";
 import { commentariesIn, simulationBeside } from "../library/papers/commentary-files";
+import { questionFilesIn } from "../library/simulations/question-files";
 import { ownsIdIn } from "../library/papers/paper-list";
 import { indexIn } from "../library/papers/standalone-papers";
 import {
@@ -87,7 +89,11 @@ export async function countToMove(
     [change.from, change.to].map((root) => services.paperIndexes.read(indexIn(root))),
   );
   return {
-    files: (await filesToMove(services, change)).length + (await commentariesIn(change.from)).length,
+    files: [
+      ...(await filesToMove(services, change)),
+      ...(await commentariesIn(change.from)),
+      ...(await questionFilesIn(change.from)),
+    ].length,
     papers: paperDetailsIn(withoutPapersOf(former, present)).size,
   };
 }
@@ -117,6 +123,10 @@ export async function moveHome(
     ...(await commentariesIn(change.from)).map((file) => ({
       file,
       move: () => moveCommentary(services, change, file),
+    })),
+    ...(await questionFilesIn(change.from)).map((file) => ({
+      file,
+      move: () => moveQuestions(services, change, file),
     })),
   ];
   for (const { file, move } of moves) {
@@ -239,6 +249,13 @@ async function moveCommentary({ files }: HomeServices, change: HomeChange, file:
     if ((await exists(from)) && !(await exists(to))) await moveFile(files, from, to);
   }
   await moveFile(files, file, target);
+  return "moved";
+}
+
+async function moveQuestions({ files }: HomeServices, change: HomeChange, file: vscode.Uri): Promise<"moved"> {
+  const text = await readText(file);
+  await files.change(samePlace(change, file), (present) => withThreadsOf(present, text));
+  await vscode.workspace.fs.delete(file);
   return "moved";
 }
 

@@ -1,4 +1,6 @@
 // The host of a simulation on a website: alone in a tab, or embedded in another page.
+import * as z from "zod/mini";
+import { lastThreadIn, withThread } from "#reading/ask/saved-threads";
 import { labCoreContract, labPageContract } from "#programs/wire/lab";
 import { linkCharactersMax } from "#programs/wire/link-text";
 import type { RpcHandlers, RpcPeer } from "#programs/wire/rpc";
@@ -9,12 +11,14 @@ import { announceFailure } from "../ui/status";
 import { copyToClipboard, downloadFile, loadUserCode, openInNewTab, openPaper } from "./browser";
 import { copyEmbedding, lastRun, parseRunFragment, encodeRunFragment } from "./run-urls";
 import { quietButton } from "../platform/html-element";
+import { storedValue } from "../platform/stored";
 import { connectToPage } from "./transports";
 
 type LabHandlers = RpcHandlers<typeof labCoreContract>;
 
 export function startSimulationHost(data: SimulationData): void {
   const isFramed = parent !== window;
+  const questions = storedValue(`${location.pathname} questions`, z.string());
   const handlers: LabHandlers = {
     ready: async () => {
       const fragment = location.hash.slice(1);
@@ -40,6 +44,11 @@ export function startSimulationHost(data: SimulationData): void {
     sentences: () => ({ sentences: data.sentences }),
     hasPaper: () => ({ has: data.paperUrl !== undefined }),
     openPaper: ({ place }) => openPaper(data.paperUrl, place),
+    savedThread: () => ({ thread: lastThreadIn(questions.get() ?? "") }),
+    saveThread: ({ base, thread }) => {
+      if (!questions.set(withThread(questions.get() ?? "", base, thread)))
+        throw new Error("This browser cannot store the answer. Copy it to keep it.");
+    },
     ...shareHandlers,
     codeOf: ({ lab }) => loadUserCode(data.code, lab),
   };

@@ -83,6 +83,7 @@ export class PagePapers {
       addSimulation: async ({ reading, ...addition }) => ({
         lab: await this.#commentaryOn(reading).addSimulation(addition),
       }),
+      keepSimulationDraft: ({ reading, draft }) => this.#commentaryOn(reading).keepDraft(draft),
       recordNoProtocol: ({ reading, reason }) => this.#commentaryOn(reading).recordNoProtocol(reason),
       shareCommentary: ({ reading }) => this.#commentaryOn(reading).share(),
       correctCommentary: ({ reading, remark }) => this.#commentaryOn(reading).correct(remark),

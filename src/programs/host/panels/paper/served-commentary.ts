@@ -8,10 +8,11 @@ import type { SimulationAddition } from "#reading/remarks/commentary-simulation"
 import { simulationsIn } from "#reading/remarks/remark";
 import { simulationId } from "#reading/remarks/simulation-id";
 import { remarksSourceOf } from "#reading/session/remarks-file";
-import type { Commentary } from "#programs/wire/commentary";
+import type { Commentary, UnfinishedSimulation } from "#programs/wire/commentary";
 import { allSessions } from "../../library/catalogue";
 import { CommentaryFiles, identityOf, simulationBeside } from "../../library/papers/commentary-files";
 import { findReading } from "../../library/papers/same-paper";
+import { keepUnfinished, readUnfinished } from "../../library/papers/simulation-drafts";
 import { exists, unlessAbsent } from "../../platform/files";
 import { writeWhole } from "../../platform/group-gate";
 import { lazy } from "../../platform/lazy";
@@ -58,6 +59,7 @@ export class ServedCommentary {
       isFinished: propertyIn(text, "unfinished") !== "true",
       deleted: [...deletedPassages(text)],
       noProtocol: propertyIn(text, "noProtocol") || undefined,
+      unfinished: await readUnfinished(this.#dependencies.personalStore, file),
     };
   }
 
@@ -96,8 +98,14 @@ export class ServedCommentary {
       if (isNew && !simulationsIn(await texts.read(file)).includes(id)) await this.#deleteFiles([codeFile]);
       throw error;
     }
-    this.#notify();
+    await this.keepDraft(undefined);
     return id;
+  }
+
+  async keepDraft(draft: UnfinishedSimulation | undefined): Promise<void> {
+    const file = await this.#ownFile();
+    if (file) await keepUnfinished(this.#dependencies.personalStore, file, draft);
+    this.#notify();
   }
 
   async recordNoProtocol(reason: string): Promise<void> {
@@ -156,8 +164,10 @@ export class ServedCommentary {
     const file = await this.#ownFile();
     const question = vscode.l10n.t("Delete your commentary on “{0}”?", this.#reading.title);
     const detail = vscode.l10n.t("Your corrections and any simulations go with it. Your notes and questions stay.");
-    if (file && (await vscode.window.showWarningMessage(question, { modal: true, detail }, vscode.l10n.t("Delete"))))
+    if (file && (await vscode.window.showWarningMessage(question, { modal: true, detail }, vscode.l10n.t("Delete")))) {
+      await keepUnfinished(this.#dependencies.personalStore, file, undefined);
       await this.#deleteFiles([file, ...simulationsIn(await texts.read(file)).map((id) => simulationBeside(file, id))]);
+    }
     this.#notify();
   }
 

@@ -38,7 +38,7 @@ import { replaceArticle } from "./replace-article";
 export interface PaperDependencies
   extends
     NotesDependencies,
-    Pick<CoreServices, "context" | "library" | "progress" | "paperProgress" | "resources" | "log"> {
+    Pick<CoreServices, "context" | "library" | "progress" | "paperProgress" | "personalStore" | "resources" | "log"> {
   readonly paperFiles: PaperFiles;
   readonly paperTexts: PaperTexts;
   readonly paperDetails: PaperDetails;

@@ -39,6 +39,8 @@ interface LabPage {
 export const isWorkspaceLab = (lab: LabDescription): boolean => !builtInLabs.some(({ id }) => id === lab.id);
 
 type LabHandlers = RpcHandlers<typeof labHostContract>;
+/** The requests that only a simulation's own tab makes. */
+type TabRequest = "ready" | "savedThread" | "saveThread";
 type PaneRunHandlers = RpcHandlers<typeof paneRunCoreContract & typeof paneRunEditorContract>;
 
 /** Handles the requests that do not depend on the simulation. */
@@ -69,7 +71,7 @@ export function labHandlers(
   lab: LabDescription,
   page: LabPage,
   dependencies: LabHandlerDependencies,
-): Omit<LabHandlers, "ready"> {
+): Omit<LabHandlers, TabRequest> {
   const { progress, progressStore, panelHistory, userLabs } = dependencies;
   return {
     ...winsHandlers(progressStore),
@@ -97,7 +99,7 @@ export function labHandlers(
 export function paneRunHandlers(page: LabPage, dependencies: LabHandlerDependencies): PaneRunHandlers {
   const { progress, userLabs } = dependencies;
   let hasDraft = false;
-  const handlersOf = (id: string): Omit<LabHandlers, "ready"> => {
+  const handlersOf = (id: string): Omit<LabHandlers, TabRequest> => {
     const lab = userLabs.known.find(id);
     if (!lab) throw new Error(vscode.l10n.t("Simulation “{0}” not found.", id));
     return labHandlers(lab, page, dependencies);

@@ -8,6 +8,7 @@ import type { UserLabCode } from "#programs/wire/user-lab-code";
 import type { RpcResult } from "#programs/wire/rpc";
 import { type LabTarget, namesOnlyLab } from "#programs/wire/run";
 import { labScripts } from "../../library/simulations/known-labs";
+import { QuestionFiles } from "../../library/simulations/question-files";
 import { untrustedWorkspaceMessage } from "../../library/simulations/user-labs";
 import { PageConnection } from "../../platform/page-connection";
 import { type PanelResources, readPrerendered } from "../../platform/panel-resources";
@@ -17,7 +18,8 @@ import { RealProgramRunner } from "./real-programs";
 import { isWorkspaceLab, type LabHandlerDependencies, labHandlers } from "./lab-handlers";
 import type { CoreServices } from "../../library/core";
 
-export interface LabPanelDependencies extends LabHandlerDependencies, Pick<CoreServices, "resources" | "log"> {
+export interface LabPanelDependencies
+  extends LabHandlerDependencies, Pick<CoreServices, "library" | "resources" | "log"> {
   /** Whether a session is open. */
   isReading(): boolean;
 }
@@ -50,6 +52,7 @@ export class LabPanel {
     const log = (line: string): void => dependencies.log.warn(`Lab ${lab.id}: ${line}`);
     const programs = new RealProgramRunner();
     const models = new LanguageModels(dependencies.context.globalState, { link: () => this.#link });
+    const questions = new QuestionFiles(dependencies.library.noteFolders, dependencies.context.globalStorageUri);
     panel.onDidDispose(() => {
       programs.close();
       models.dispose();
@@ -61,6 +64,8 @@ export class LabPanel {
         ...models.handlers(),
         ...labHandlers(lab, { panel, programs, hasWorkspaceCode: () => isWorkspaceLab(lab) }, dependencies),
         ready: ({ kept }) => this.#ready(kept, dependencies),
+        savedThread: async () => ({ thread: await questions.read(lab.id) }),
+        saveThread: ({ base, thread }) => questions.save(lab.id, base, thread),
         // The editor itself restores panels for saved-run files.
         place: (saved) => {
           if (start.file === undefined) progress.ran(saved);

@@ -35,10 +35,15 @@ enableUserLabs({ codeOf: (lab) => connection.call("codeOf", { lab }), ran: actio
 addEventListener("pagehide", actions.run.save);
 
 async function ask(run: AskedRun): Promise<void> {
-  const [{ askInTab }] = await Promise.all([loadAsk(), loadStyles("ask-tab.css")]);
+  const [{ askInTab }, { thread: saved }] = await Promise.all([
+    loadAsk(),
+    connection.call("savedThread", {}),
+    loadStyles("ask-tab.css"),
+  ]);
   const labs = { isPrivateLab, loadLab, loadWorkerSource };
   const isInEditor = connection.editor !== undefined;
-  askInTab({ labs, isInEditor, take: actions.show, kept: tab.questions, keep: tab.keepQuestions }, run);
+  const save = (base: string, thread: string): Promise<void> => connection.call("saveThread", { base, thread });
+  askInTab({ labs, isInEditor, take: actions.show, kept: tab.questions, keep: tab.keepQuestions, saved, save }, run);
 }
 
 // The bar has a root of its own, because the simulation fills the page's element.

@@ -5,10 +5,11 @@ import type { SimulationChange, SimulationProgress } from "#reading/ask/simulati
 import type { Prepared } from "#reading/ask/task";
 import type { TextSpan } from "#reading/anchors/searchable-text";
 import { lineOfText } from "#reading/anchors/page-words";
+import type { UnfinishedSimulation } from "#programs/wire/commentary";
 import { importWithRetry } from "../../platform/import-with-retry";
 import { createStore } from "../../platform/store";
 import { isPrivateLab } from "../../player/code/lab-code";
-import { announceUnseen } from "../../ui/status";
+import { announceFailure, announceUnseen } from "../../ui/status";
 import { Conversation } from "./conversation";
 import type { SimulationStatus, SimulationWork } from "./conversations";
 import { drawCrops } from "./crops";
@@ -19,10 +20,21 @@ interface Options {
   readonly route?: Route;
   /** Without it, the model chooses what to simulate. */
   readonly passage?: TextSpan | undefined;
+  /** A draft to continue. */
+  readonly unfinished?: UnfinishedSimulation | undefined;
+}
+
+/** Returns undefined until there is code to keep. The check's result is not stored, so continuing repeats the check. */
+function unfinishedOf({ drafting, consentKey, model }: SimulationProgress): UnfinishedSimulation | undefined {
+  if (!drafting || consentKey === undefined || drafting.parts.source === "") return undefined;
+  const { stage, parts, repairs, reviews, reviewedSource, findings, cosmetic, objections } = drafting;
+  const kept = { parts, repairs, reviews, reviewedSource, findings, cosmetic, objections };
+  return { consentKey, model, drafting: { ...kept, stage: stage === "repair" ? stage : "check" } };
 }
 
 /** Does nothing if a simulation of this paper is already being written. */
-export function writeSimulation(props: PaperTaskProps, { route = "usual", passage }: Options = {}): void {
+export function writeSimulation(props: PaperTaskProps, options: Options = {}): void {
+  const { route = "usual", unfinished, passage = unfinished?.passage } = options;
   const reading = props.reading.id;
   const { editor, conversations } = props.host;
   const { simulations } = conversations;
@@ -33,17 +45,23 @@ export function writeSimulation(props: PaperTaskProps, { route = "usual", passag
     progress: SimulationProgress,
     signal: AbortSignal,
   ): Promise<Prepared<SimulationProgress, SimulationChange>> => {
+    const draft = unfinishedOf(progress);
+    if (draft) announceFailure(editor("keepSimulationDraft", { reading, draft: { ...draft, passage } }));
     paper = await loadTaskPaper(props);
     if (!paper) return { kind: "private" };
     const { prepareSimulation, checkDraftedLab } = await importWithRetry(() => import("./prepare-simulation"));
     const stored = paper.remarks.flatMap(({ remark }) => remark.simulation ?? []);
     const reports = await withoutPrivateLabs(isPrivateLab, stored, ({ lab }) => [lab]);
     const simulated = uniqueBy(reports, ({ lab }) => lab).map(({ summary }) => lineOfText(summary));
-    return prepareSimulation({ ...paper, passage, simulated }, progress, (job) => {
+    const prepared = await prepareSimulation({ ...paper, passage, simulated }, progress, (job) => {
       status.dispatch({ check: { stage: "loading", states: 0 } });
       const checking = checkDraftedLab(job, { signal, onProgress: (check) => status.dispatch({ check }) });
       return checking.finally(() => status.dispatch({}));
     });
+    // A draft that has used up its repairs cannot be continued.
+    if (draft && prepared.kind === "failed" && !signal.aborted)
+      announceFailure(editor("keepSimulationDraft", { reading }));
+    return prepared;
   };
   const save = async ([change]: readonly SimulationChange[]): Promise<void> => {
     if (change?.kind === "no protocol") {
@@ -56,7 +74,9 @@ export function writeSimulation(props: PaperTaskProps, { route = "usual", passag
     }
   };
   const conversation: SimulationWork["conversation"] = new Conversation(props.host, {
-    start: { model: "", stage: "write", repairs: 0 },
+    start: unfinished
+      ? { ...unfinished, stage: "repair", repairs: unfinished.drafting.repairs }
+      : { model: "", stage: "write", repairs: 0 },
     prepare,
     save,
     draw: (crops) => drawCrops(crops, paper?.source),

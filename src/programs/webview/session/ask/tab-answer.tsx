@@ -1,20 +1,23 @@
-// Asking in a simulation's tab. The tab has no notes, so it keeps one thread of questions in its state.
+// Asking in a simulation's tab. The tab has one thread of questions, which its host stores as the answers arrive.
 import { type JSX, render } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
 import { collapseWhitespace } from "#base/text";
 import { type AnswerChange, type AnswerProgress, answerTask, withChange } from "#reading/ask/answer-task";
+import { isRefusal } from "#reading/ask/failures";
 import { readSavedReply } from "#reading/ask/saved-reply";
 import { offerSimulations } from "#reading/ask/simulation-offers";
 import type { Prepared } from "#reading/ask/task";
 import { findTurn, markTurn } from "#reading/ask/turn-mark";
-import { turnsIn, withQuestion } from "#reading/model/asked-question";
+import { literalText, turnsIn, withQuestion } from "#reading/model/asked-question";
 import { hasPrivateMarks } from "#reading/publishing/privacy";
 import { languageModelContract, languageModelPageContract } from "#programs/wire/language-model";
+import { Queue } from "#programs/wire/queue";
 import { onFreeEscape } from "../../pane/free-escape";
 import { extendConnection } from "../../platform/extend-connection";
 import { htmlElement, pageElement } from "../../platform/html-element";
 import { createStore, useStore } from "../../platform/store";
 import type { AskedRun } from "../../player/asked-run";
+import { announceFailure } from "../../ui/status";
 import type { RunPort } from "./answer-run";
 import { AnswerView, type BoxProps, focusAnswer, type Thread } from "./answer-view";
 import { consentKeyOf } from "./consent";
@@ -30,7 +33,13 @@ export interface TabPort extends RunPort {
   /** The thread that the tab had before it was reloaded. */
   readonly kept: string;
   readonly keep: (body: string) => void;
+  /** The latest thread that the host has stored. */
+  readonly saved: string;
+  readonly save: (base: string, body: string) => Promise<void>;
 }
+
+/** A thread lasts from one visit to the next, so a request includes only its end. */
+const earlierTurnsMax = 6;
 
 class TabThread implements Thread {
   readonly conversation: Conversation<AnswerProgress, AnswerChange>;
@@ -39,14 +48,22 @@ class TabThread implements Thread {
   nextRun: string | undefined;
   /** Each question gets a new one, because the user may have changed the simulation's file. */
   #simulator: Simulator | undefined;
+  /** The version of the thread that the host has. */
+  #saved: string;
+  readonly #saves = new Queue();
 
   /** `title` is that of the simulation's paper. */
   constructor(
     readonly port: TabPort,
     readonly title: string,
   ) {
-    this.text = createStore<string, string>(port.kept, (_, next) => next);
-    this.text.subscribe(() => port.keep(this.body));
+    const { kept, saved } = port;
+    // The editor may persist a tab's state late, and a save may have failed, so either version can be the later one.
+    const body = saved.startsWith(kept.trim()) ? saved : kept;
+    this.#saved = body.startsWith(saved) ? saved : "";
+    this.text = createStore<string, string>(body, (_, next) => next);
+    this.text.subscribe(() => this.#save());
+    this.#save();
     const receivers: Receivers = new Map();
     const editor = port.isInEditor
       ? extendConnection(languageModelContract, languageModelPageContract, {
@@ -70,6 +87,17 @@ class TabThread implements Thread {
 
   get body(): string {
     return this.text.state;
+  }
+
+  #save(): void {
+    this.port.keep(this.body);
+    const saving = this.#saves.run(async () => {
+      const { body } = this;
+      if (body === this.#saved || !turnsIn(body)[0].answer) return;
+      await this.port.save(this.#saved, body);
+      this.#saved = body;
+    });
+    announceFailure(saving);
   }
 
   ask(index?: number): void {
@@ -104,9 +132,9 @@ class TabThread implements Thread {
     this.#simulator ??= new Simulator(directorInWorker(this.port.labs), this.port.labs.isPrivateLab);
     const { simulations, direction } = await this.#simulator.consult(subject, progress);
     const earlier = turns
-      .slice(0, index)
+      .slice(Math.max(0, index - earlierTurnsMax), index)
       .flatMap(({ question: before, answer }) =>
-        answer ? { question: before, reply: readSavedReply(answer.text) } : [],
+        answer && !isRefusal(literalText(answer.text)) ? { question: before, reply: readSavedReply(answer.text) } : [],
       );
     const parts = { title, menu: [], related: [], passage: "", crops: [], earlier, question };
     return answerTask(
@@ -159,13 +187,7 @@ function TabAnswer({ thread: shown, close }: { readonly thread: TabThread; reado
       consentKey={consentKeyOf(title)}
       kept=""
       box={(props) => <TabBox {...props} />}
-    >
-      {shown.body !== "" && (
-        <p class="answer-note answer-unsaved">
-          A simulation’s tab has no notes. Copy an answer to keep it with its run.
-        </p>
-      )}
-    </AnswerView>
+    />
   );
 }
 

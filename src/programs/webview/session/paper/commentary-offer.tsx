@@ -137,11 +137,12 @@ function SimulateButton({ isFirst, ...props }: ResultProps & { readonly isFirst:
   const passage =
     (selected && content?.passages.findOnPage(selected.quote, selected.page ?? 1)) ??
     (isFirst || commentary.noProtocol !== undefined || open?.remark.simulation ? undefined : open?.span);
-  if (!isFirst && !passage) return null;
+  const unfinished = selected ? undefined : commentary.unfinished;
+  if (!isFirst && !passage && !unfinished) return null;
   const simulate = async (): Promise<void> => {
     // The selection's toolbar would stay for as long as the draft takes.
     getSelection()?.removeAllRanges();
-    (await loadAsk()).writeSimulation(props, { passage });
+    (await loadAsk()).writeSimulation(props, unfinished ? { unfinished } : { passage });
   };
   return (
     <span class="explain-simulate" ref={root}>
@@ -150,7 +151,7 @@ function SimulateButton({ isFirst, ...props }: ResultProps & { readonly isFirst:
         title={simulationCost}
         onClick={() => announceFailure(simulate())}
       >
-        {passage ? "Simulate this" : "Simulate this paper"}
+        {unfinished ? "Continue the simulation" : passage ? "Simulate this" : "Simulate this paper"}
       </Button>
     </span>
   );

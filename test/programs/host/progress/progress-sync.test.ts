@@ -93,3 +93,29 @@ it("a window announces only the progress that another window has made, and needs
   await own.sync();
   expect(reports).toEqual(["change"]);
 });
+
+it.each([
+  ["succeeds", false],
+  ["fails", true],
+])("keeps a change that arrives at any point of a save that %s", async (_, fails) => {
+  const later = "idsrg.knownIdea/quorum";
+  for (let at = 0; ; at++) {
+    world.disk = new MemoryDisk();
+    const state = new MemoryStore();
+    const progress = openFile(home, state);
+    let count = 0;
+    let second: Promise<unknown> | undefined;
+    world.disk.beforeRequest = (request) => {
+      if (count++ === at) second = progress.update(later, true).catch(String);
+      if (fails && request.startsWith("move ")) throw new Error("EIO");
+    };
+    await progress.update(key, true).catch(String);
+    if (!second) return expect(at).toBeGreaterThan(5);
+    expect(progress.get(later), `request ${at}`).toBe(true);
+    await second;
+    world.disk.beforeRequest = () => {};
+    const nextWindow = openFile(home, state);
+    await nextWindow.sync();
+    expect(nextWindow.keys().toSorted(), `request ${at}`).toEqual([key, later]);
+  }
+});

@@ -108,7 +108,7 @@ const whenToDirect = `Our simulator can play a run beside your answer. It execut
 
 const howToDirect = `To direct a run, reply with nothing but a script in a \`\`\`run block. You will be told what happened, step by step, and will write your answer then. If the simulation lacks something that the question depends on, such as a mechanism, a kind of fault or that many nodes, write no script, and never pass another run off as the one asked for. Begin your answer by saying that the simulation cannot show this, and why, and then answer in words.`;
 
-const plainNotice = `This is the plain protocol, which the paper builds on, and not the paper's design. If you use it, say so, and say what the paper does differently.`;
+const plainNotice = `This is a related protocol, and not the paper's design. The paper may owe nothing to it. If you use it, say so, and say what the paper does differently.`;
 
 const citingSteps = `Straight after a clause that reports what happens in the run, cite its step in double braces, as in: B refuses the older request {{step 7}}, so A tries again {{steps 9–11}}. The clause becomes a link to that step, so cite the very step at which it happens. Say nothing about the run that its steps and states do not bear out, and use its names.`;
 

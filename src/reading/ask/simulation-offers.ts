@@ -1,4 +1,4 @@
-// Chooses the simulations in which an answer may direct a run: the paper's, and those of protocols that it builds on.
+// Chooses the simulations in which an answer may direct a run: the paper's, and those of related protocols.
 import { foldedWords } from "#base/text";
 import type { FoundIdea, IdeaMention } from "../ideas/find-ideas";
 
@@ -6,7 +6,7 @@ export interface SimulationOffer {
   readonly lab: string;
   /** What it shows, in a few words. */
   readonly topics: string;
-  /** Set if it simulates a protocol that the paper uses, and not the paper's design. */
+  /** Set if it simulates a related protocol, and not the paper's design. */
   readonly isPlain: boolean;
   /** Whether the first request describes it. Any other is described when the model asks for it. */
   readonly isDescribed: boolean;
@@ -18,18 +18,36 @@ export interface SimulationUse {
   readonly title: string;
 }
 
+type Mention = Pick<IdeaMention, "name">;
+type UsedIdea = Pick<FoundIdea, "idea" | "isCentral"> & {
+  readonly firstUse: Mention;
+  readonly mentions: readonly Mention[];
+};
+
 export interface OfferSources {
+  /** The paper's. */
+  readonly title: string;
   /** The rules that the paper states. */
   readonly rules: readonly SimulationUse[];
   /** The scenes of its guide and its remarks. */
   readonly scenes: readonly SimulationUse[];
   /** The ideas that its text uses, most important first. */
-  readonly ideas: readonly (Pick<FoundIdea, "idea" | "isCentral"> & { readonly firstUse: Pick<IdeaMention, "name"> })[];
+  readonly ideas: readonly UsedIdea[];
   /** A chart has no runs. */
   readonly kindOf: (lab: string) => "built-in" | "user's" | "chart";
 }
 
 const offersMax = 6;
+
+const includesWords = (text: string, part: string): boolean =>
+  foldedWords(text).join(" ").includes(foldedWords(part).join(" "));
+
+/**
+ * Returns what the paper calls an idea. The name of the paper's own system will not do, unless it is the idea's too,
+ * because the idea's simulation would then pass for that system.
+ */
+const nameOf = ({ idea, firstUse, mentions }: UsedIdea, paperTitle: string): string | undefined =>
+  [firstUse, ...mentions].find(({ name }) => !includesWords(paperTitle, name) || includesWords(idea.title, name))?.name;
 
 /** `onScreen` is the simulation of the run that the question is about. */
 export function offerSimulations(
@@ -42,9 +60,13 @@ export function offerSimulations(
   const rules = sources.rules.filter(hasRuns);
   const scenes = sources.scenes.filter(hasRuns);
   // A group's ideas may be private, so each goes by the paper's name for it, and offers only a built-in simulation.
-  const ideas = sources.ideas.flatMap(({ idea: { clip }, firstUse, isCentral }) =>
-    clip && kindOf(clip.target.lab) === "built-in" ? { lab: clip.target.lab, title: firstUse.name, isCentral } : [],
-  );
+  const ideas = sources.ideas.flatMap((used) => {
+    const lab = used.idea.clip?.target.lab;
+    const title = nameOf(used, sources.title);
+    return lab !== undefined && title !== undefined && kindOf(lab) === "built-in"
+      ? { lab, title, isCentral: used.isCentral }
+      : [];
+  });
   const uses = [...rules, ...scenes];
   const countOf = (lab: string): number => uses.filter((use) => use.lab === lab).length;
   const used = [...new Set(uses.map(({ lab }) => lab))].toSorted((one, other) => countOf(other) - countOf(one));

@@ -28,9 +28,10 @@ const using = (...ids: readonly string[]): OfferSources["ideas"] =>
   ids.map((id, rank) => ({
     idea: shippedIdeas.ideas.find((idea) => idea.id === id)!,
     firstUse: { name: id },
+    mentions: [],
     isCentral: rank === 0,
   }));
-const nothing: OfferSources = { rules: [], scenes: [], ideas: [], kindOf: () => "built-in" };
+const nothing: OfferSources = { title: "Megastore", rules: [], scenes: [], ideas: [], kindOf: () => "built-in" };
 const onPaxos: OfferSources = { ...nothing, ideas: using("paxos", "two-phase-commit") };
 
 const script = (lines: string): string => `\`\`\`run\n${lines.replaceAll("; ", "\n")}\n\`\`\``;
@@ -237,4 +238,20 @@ it("a paper is offered its own simulations first, and then those that its text b
       kindOf: (lab) => (lab === "truetime" ? "chart" : lab === "drafted" ? "user's" : "built-in"),
     }),
   ).toEqual(["spanner!", "drafted", "plain raft", "plain paxos", "plain transaction-commit"]);
+});
+
+it.each([
+  ["Viewstamped Replication Revisited", "view-change", ["Viewstamped Replication", "view change"], ["view change"]],
+  ["Viewstamped Replication Revisited", "view-change", ["Viewstamped Replication"], []],
+  ["Paxos Made Live", "paxos", ["Paxos"], ["Paxos"]],
+])("another protocol's simulation is not offered under the name of “%s” (%#)", (title, id, names, topics) => {
+  const mentions = names.map((name) => ({ name }));
+  const ideas = using(id).map((idea) => ({ ...idea, firstUse: mentions[0]!, mentions }));
+  expect(offerSimulations({ ...nothing, title, ideas }, "Why?").map((offer) => offer.topics)).toEqual(topics);
+});
+
+it("a model is told that a library's simulation is only related to the paper", async () => {
+  const [request] = (await converse(["No."])).requests;
+  expect(request).toContain("This is a related protocol");
+  expect(request).not.toContain("builds on");
 });

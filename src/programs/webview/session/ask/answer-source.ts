@@ -154,7 +154,7 @@ export async function loadSource(
         return lab === undefined ? [] : { lab, title: headline };
       });
       const { stated: { rules = [] } = {}, assumed } = viewer?.state ?? {};
-      return offerSimulations({ rules, scenes, ideas: assumed?.found ?? [], kindOf }, question, onScreen);
+      return offerSimulations({ title, rules, scenes, ideas: assumed?.found ?? [], kindOf }, question, onScreen);
     },
     drafted: remarks?.brief?.isDrafted || remarks?.remarks.some(({ isDrafted }) => isDrafted) ? remarks : undefined,
     find: (words) => pdf && findEvidence(words, pdf.passages, near),

@@ -123,7 +123,7 @@ class TabThread implements Thread {
     const question = turns[index]?.question;
     if (!question) return { kind: "done", changes: [] };
     if (hasPrivateMarks(question)) return { kind: "private" };
-    const sources = { rules: [], scenes: [], ideas: [], kindOf: () => "built-in" as const };
+    const sources = { title, rules: [], scenes: [], ideas: [], kindOf: () => "built-in" as const };
     const subject = {
       fence: subjectFence(turns, index),
       offers: async (lab: string | undefined) => offerSimulations(sources, question, lab),

@@ -9,7 +9,7 @@ export const doubtsIn = ({ fileName: file, source }: SessionFile, rules: GateRul
 
 /** The fields that say what is read, when, where and by whom. */
 const factField =
-  /^(?:id|uid|number|title|short|group|meeting|movedFrom|when|minutes|where|call|presenter|cancelled|closing|deleted|readings|paper|labs|picture|book|zones|daysOff|from|to|site|ask|audience|publish):/;
+  /^(?:id|uid|number|title|short|group|meeting|date|movedFrom|when|minutes|where|call|presenter|cancelled|closing|deleted|readings|paper|labs|picture|book|zones|daysOff|from|to|site|ask|audience|publish):/;
 
 /** Returns a file without any of its prose: only its facts, and of those only the fields that have no doubt. */
 export function factsOf({ fileName, source }: SessionFile, doubts: readonly FileDoubt[]): string {

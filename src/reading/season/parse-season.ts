@@ -40,7 +40,7 @@ export function parseSeason(source: string | undefined, folderName: string): Own
   const call = fields.text("call");
   const question = fields.text("question");
   return {
-    id: fields.text("id", need) ?? folderName,
+    id: fields.text("id") ?? folderName,
     title: fields.text("title", need) ?? folderName,
     group: fields.text("group") ?? "",
     short: fields.text("short") ?? "",

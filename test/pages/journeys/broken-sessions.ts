@@ -59,7 +59,7 @@ export const broken: readonly BrokenSession[] = [
     file: "2-missing-fields.md",
     heading: "Nothing but a title",
     line: 2,
-    says: 'This session has no "id".',
+    says: 'This session has no "meeting".',
     text: `---\ntitle: Nothing but a title\n---\n\n## A section\n\n${words}\n`,
   },
   {

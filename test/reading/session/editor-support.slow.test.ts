@@ -293,7 +293,9 @@ describe("front matter format", () => {
     const reading = { id: "one", role: "primary", kind: "paper", title: "One", authors: "[Ada]" };
     const mentions = (name: string, text: string) =>
       problemsOf(text).some(({ message }) => message.includes(`"${name}"`));
-    expect(namesOf(sessionFieldSpecs).filter((name) => !mentions(name, sessionText({ [name]: invalid })))).toEqual([]);
+    expect(
+      namesOf(sessionFieldSpecs).filter((name) => !mentions(name, sessionText({ meeting: "", [name]: invalid }))),
+    ).toEqual([]);
     for (const name of namesOf(readingFieldSpecs)) {
       const fields = Object.entries({ ...reading, [name]: invalid }).map((pair) => pair.join(": "));
       expect(mentions(name, sessionText({ readings: `\n  - { ${fields.join(", ")} }` })), name).toBe(true);

@@ -93,10 +93,18 @@ async function dispatch(args: readonly string[]): Promise<number> {
     // These modules take a while to initialise, so the other commands do not import them.
     case "history":
       return (await import("./history")).historyCommand(values, rest);
-    case "schedule":
-      return (await import("./schedule")).scheduleCommand(values, rest);
-    case "site":
-      return siteCommand(values, rest);
+    case "schedule": {
+      const [{ withMembersOnly }, { scheduleCommand }] = await Promise.all([
+        import("./members-only"),
+        import("./schedule"),
+      ]);
+      return withMembersOnly(values.out ? [values.out] : [], true, () => scheduleCommand(values, rest));
+    }
+    case "site": {
+      const { restoreCommand, withMembersOnly } = await import("./members-only");
+      const isMove = (values["move-private"] || values["undo-move"]) === true && !values["dry-run"];
+      return values.restore ? restoreCommand(rest) : withMembersOnly(rest, isMove, () => siteCommand(values, rest));
+    }
     case "guide":
       return (await import("./papers/guide")).guideCommand(values, rest);
     case "ideas":

@@ -146,7 +146,17 @@ edits made there that differ from the page. - reads standard input. Ends with 2 
 season's folder, it publishes the shipped seasons. Notes, exercise answers, call links and PDFs stay
 off it unless season.md lists them under "publish". So do minutes and members' names, if the site is
 public. It lists what becomes public. At a terminal, new text then waits for a yes.`,
-    options: ["out", "audience", "dry-run", "serve", "workflow", "run-simulations", "move-private", "undo-move"],
+    options: [
+      "out",
+      "audience",
+      "dry-run",
+      "serve",
+      "workflow",
+      "run-simulations",
+      "move-private",
+      "undo-move",
+      "restore",
+    ],
     optionOverrides: { out: ["FOLDER", "A new or empty folder, or one that holds an earlier version of the site"] },
   },
   guide: {

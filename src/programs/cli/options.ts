@@ -38,6 +38,7 @@ export const cliOptions = {
   "dry-run": { type: "boolean", help: "Lists what would become public, and writes nothing" },
   "move-private": { type: "boolean", help: "Moves private text to the members-only folder, instead of publishing" },
   "undo-move": { type: "boolean", help: "Puts moved text back in its files" },
+  restore: { type: "boolean", help: "Brings back a members-only folder that has gone, instead of publishing" },
   workflow: { type: "boolean", help: "Also writes a workflow that deploys the website to GitHub Pages" },
   "run-simulations": {
     type: "boolean",

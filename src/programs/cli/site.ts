@@ -56,12 +56,14 @@ export async function siteCommand(options: OptionValues, folders: readonly strin
   printList(site.audience === "internal" ? "Goes on the internal site:" : "Will be public:", site.published);
   printList("Not on the website:", site.withheld);
   for (const { place, lines } of site.unseen) printList(`New text (${place}):`, lines);
+  for (const { place, lines } of site.leaving) printList(`Leaves the website (${place}):`, lines);
   for (const warning of site.warnings) console.error(warning);
   if (options["dry-run"]) {
     console.log("Nothing was written.");
     return 0;
   }
-  if (isAttended() && site.unseen.length > 0 && !(await confirm("Include the new text in the website?"))) {
+  const question = site.unseen.length > 0 ? "Include the new text in the website?" : "Take this off the website?";
+  if (isAttended() && site.unseen.length + site.leaving.length > 0 && !(await confirm(question))) {
     console.log("Nothing was written.");
     return 1;
   }

@@ -13,6 +13,7 @@ import { seasonFolderName } from "#reading/importer/session-files";
 import { findDifferences, followSheet } from "#reading/planner/differences";
 import { findMeeting } from "#reading/planner/plan";
 import { describeDoubleBookings } from "#reading/planner/review-plan";
+import { membersOnlyFolder } from "#reading/publishing/audience";
 import { passesGate } from "#reading/publishing/gate";
 import { withoutSyntaxComments } from "#reading/publishing/comments";
 import { mayBePrivateFile } from "#reading/publishing/private-files";
@@ -21,7 +22,7 @@ import type { Season } from "#reading/model/session";
 import { isSessionFile } from "#reading/session/session-file";
 import type { FileTexts } from "#reading/importer/season/file-access";
 import { type Conflict, planImport, readEarlierImport } from "#reading/importer/season/plan";
-import { hasMovedText, storedChanges } from "#reading/importer/season/private-details";
+import { hasMovedText, storedChanges, wholeTexts } from "#reading/importer/season/private-details";
 import { hereAndNow, type ImportSource, readPinned } from "#reading/importer/season/source";
 import { mergedTable } from "#reading/importer/season/table";
 import { localFiles } from "#programs/site/local-files";
@@ -87,7 +88,7 @@ export async function writeSeason(
   const plan = { ...followed, meetings };
   const taken = table.conflicts.filter(({ name }) => usesSheet && !isMoved(name));
   const texts = table.filesWith(plan, taken);
-  const { texts: written, notice } = storedChanges(merge.onDisk, texts);
+  const { texts: written, notice } = storedChanges(merge.onDisk, texts, { isImport: true });
   const isMarked = (name: string): boolean =>
     isMoved(name) || [merge.stored, texts].some((files) => hasPrivateText(files.get(name)));
   const marked = plan.meetings.filter(({ key }) => isMarked(key));
@@ -131,9 +132,12 @@ const isVersionOf = (page: GroupPage, season: Season): boolean =>
 
 /** Returns undefined if the folder holds no season. */
 async function readSeasonIn(folder: string): Promise<Season | undefined> {
-  const names = (existsSync(folder) ? readdirSync(folder) : []).filter((name) => /\.md$/i.test(name));
+  const names = ["", `${membersOnlyFolder}/`]
+    .filter((inner) => existsSync(join(folder, inner)))
+    .flatMap((inner) => readdirSync(join(folder, inner)).map((name) => inner + name))
+    .filter((name) => /\.md$/i.test(name));
   const read = async (name: string) => [name, (await localFiles.read(join(folder, name))) ?? ""] as const;
-  const season = parseSeason(folder, new Map(await Promise.all(names.map(read))));
+  const season = parseSeason(folder, wholeTexts(new Map(await Promise.all(names.map(read)))));
   return names.includes("season.md") || season.sessions.length > 0 ? season : undefined;
 }
 

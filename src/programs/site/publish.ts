@@ -1,11 +1,17 @@
 // Publishes seasons as a static website: reads them, checks them, lets the caller ask, renders and writes.
+import { join, relative } from "node:path";
 import { setImmediate } from "node:timers/promises";
 import { formatCount } from "#base/text";
+import { membersOnlyFolder } from "#reading/publishing/audience";
 import { type CheckedSite, type CheckRequest, checkSite, type SiteReport } from "./check/check-site";
 import { checkOutputFolder, type SiteFiles, writeOutputFolder } from "./write/output-folder";
 import { entriesOf, entryPath } from "./pages/guides";
 import { renderSite } from "./pages/render-site";
-import type { SeasonFolder } from "./read/read-season-folder";
+import { DoubtError } from "./check/doubts";
+import { leavesFolder } from "./files";
+import { ignoreMembersOnly } from "./write/ignore-rule";
+import { recordIds } from "./write/record-ids";
+import { type PublishedFolder, refuseTrackedText } from "./write/repository";
 import { readSources, type SourceRequest } from "./read/read-sources";
 
 export type PublishRequest = SourceRequest & CheckRequest;
@@ -20,23 +26,33 @@ export interface RenderProgress {
 /** A website that has passed every check. The caller shows the report to the organiser before it calls `write`. */
 export interface PreparedSite extends SiteReport {
   /** The requested folders, as they were read. */
-  readonly seasons: readonly SeasonFolder[];
+  readonly seasons: readonly PublishedFolder[];
   /** Renders the pages and writes the output folder. Returns a sentence about what was written. */
   write(progress?: RenderProgress): Promise<string>;
 }
 
-/** Writes nothing. Rejects with one "FILE:LINE: message" line for each error or doubt in the sources. */
+/** Writes no text. Rejects with one "FILE:LINE: message" line for each error or doubt in the sources. */
 export async function prepareSite(request: PublishRequest): Promise<PreparedSite> {
   const { out } = request;
   await checkOutputFolder(out);
   const sources = await readSources(request);
-  const site = await checkSite(sources, request);
+  const own = [...sources.requested, ...sources.guides].filter((each) => !sources.isShipped(each));
+  const folders = own.map(({ folder }) => folder);
+  await refuseTrackedText(folders);
+  const site = await checkSite(sources, request).catch((error: unknown) => {
+    // The stop recommends pasting text into the folder, so Git must ignore it by then.
+    const paths = error instanceof DoubtError ? error.doubts.map(({ path }) => path) : [];
+    for (const folder of folders.filter((each) => paths.some((path) => !leavesFolder(relative(each, path)))))
+      ignoreMembersOnly(join(folder, membersOnlyFolder));
+    throw error;
+  });
   return {
     ...site.report,
-    seasons: sources.requested,
+    seasons: sources.requested.map((each) => ({ ...each, publishedMinutes: site.minutes.get(each.folder) })),
     async write(progress = {}) {
       const files = await renderFiles(site, progress);
-      const removed = await writeOutputFolder(out, files, site.fingerprints);
+      for (const season of own) recordIds(season);
+      const removed = await writeOutputFolder(out, files, site.texts);
       const stale = removed === 0 ? "" : ` and removed ${formatCount(removed, "stale file")}`;
       return `Wrote ${files.size} files to ${out}${stale}.`;
     },

@@ -4,9 +4,8 @@ import { hashText } from "../hash";
 import type { MinutedQuestion, MinutesChange } from "../minutes/minutes";
 import { floorQuestionId, isFloorQuestionId } from "../model/point-header";
 import { questionKey } from "../model/question-key";
+import { anonymous } from "../publishing/names";
 import type { AgendaQuestion } from "./agenda";
-
-const anonymous = "A member";
 
 const headingOf = (text: string, by: string): string => collapseWhitespace(`${by || anonymous} asks: ${text}`);
 

@@ -284,6 +284,8 @@ export interface Session {
   readonly doubts?: readonly FileDoubt[];
   /** The lines that come from the session's file of minutes, in the members-only folder. `end` is exclusive. */
   readonly minutesFile?: { readonly start: number; readonly end: number };
+  /** The path of a private session's file within the season's folder, if that file is in members-only. */
+  readonly storedAs?: string;
   /** Set if the whole file is private. Its public version is then blank. */
   readonly isPrivate?: true;
   readonly fileName: string;

@@ -2,6 +2,12 @@
 // describes the history, two windows never overwrite each other's versions, and corruption is detectable.
 import { hashText } from "../hash";
 
+/** The default name of the personal folder, which holds the versions, within the user's home directory. */
+export const homeFolderName = "IDSRG Notes";
+
+/** The file that records the URI of the folder that a tree of versions belongs to. */
+export const sourceFolderFileName = "folder.txt";
+
 export interface FileVersion {
   /** Milliseconds since 1970. */
   readonly time: number;

@@ -24,6 +24,9 @@ export const membersOnlyFolder = "members-only";
 /** The calls and the sheet's extra columns of a public season, within its folder. */
 export const detailsFile = `${membersOnlyFolder}/details.yaml`;
 
+/** Holds the pictures and handouts that only private text links to, at their paths within the season's folder. */
+export const linkedFilesFolder = `${membersOnlyFolder}/linked-files`;
+
 export const isMembersOnly = (fileName: string): boolean => fileName.startsWith(`${membersOnlyFolder}/`);
 
 /** The folders, within a season's own, that hold the Markdown which Git ignores. */

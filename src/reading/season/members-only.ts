@@ -4,8 +4,10 @@ import { parse, stringify } from "yaml";
 import { isObject } from "#base/json";
 import { findFrontMatter } from "../markdown/front-matter";
 import type { ParsedSession, Season } from "../model/session";
-import { detailsFile } from "../publishing/audience";
+import { detailsFile, membersOnlyFolder } from "../publishing/audience";
 import { type Location, publicPart, splitLocation, withheldText } from "../publishing/location";
+import { hasPrivateTag } from "../publishing/privacy";
+import { isPrivateFile } from "../publishing/private-files";
 import { dayOffWithoutReason } from "../schedule/days-off";
 import { quoted, setField } from "../session/edit-front-matter";
 import { extractKeptLines, fenceKeptLines, setKeptLines } from "../session/kept-lines";
@@ -122,3 +124,20 @@ export function withStoredCalls<
   const season = { ...restore(parsed.season, "season.md"), sessions: sessions.map(({ session }) => session) };
   return { ...parsed, season, sessions };
 }
+
+const wholeFilePath = new RegExp(`^${membersOnlyFolder}/((?:questions/|remarks/)?[^/]+\\.md)$`, "i");
+
+/**
+ * Maps the path of each wholly private file among `texts` to the name by which its season knows it. Only a file that
+ * says it is private counts, so that name can never get it published.
+ */
+export const wholeFileNames = (texts: ReadonlyMap<string, string>): ReadonlyMap<string, string> =>
+  new Map(
+    [...texts].flatMap(([path, text]) => {
+      const name = wholeFilePath.exec(path)?.[1];
+      const isLone = name !== undefined && name !== "season.md" && !texts.has(name);
+      return isLone && (isPrivateFile(text) || (hasPrivateTag(name) && !name.includes("/")))
+        ? [[path, name] as const]
+        : [];
+    }),
+  );

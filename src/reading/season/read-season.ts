@@ -2,14 +2,14 @@
 import { closestMatch } from "../closest-match";
 import { type Problem, Problems, replacementFixes } from "../model/problem";
 import type { LabRegistry, ParsedSession, Season, Session } from "../model/session";
-import { isMembersOnly } from "../publishing/audience";
+import { isMembersOnly, movedTextFileOf } from "../publishing/audience";
 import { isGuideFolder } from "../session/guide-folder";
 import { sessionFileLinkPattern } from "../session/parse-links";
 import { asPrivateSession } from "../session/parse-session";
 import type { PreparsedLookup } from "../session/preparsed";
 import { linkTargetIds, sessionIdLookup, type SessionIdLookup } from "../session/season-ids";
-import type { SessionFile } from "../session/session-file";
-import { withStoredCalls } from "./members-only";
+import { isSessionFile, type SessionFile } from "../session/session-file";
+import { wholeFileNames, withStoredCalls } from "./members-only";
 import type { OwnSeason } from "./parse-season";
 import { findSeasonCopies, type SeasonCopy } from "./season-copies";
 import { SeasonVersions } from "./season-versions";
@@ -39,19 +39,26 @@ export function readSeason(
   preparsed?: PreparsedLookup,
   hasPassedGate = false,
 ): ParsedSeason {
+  const wholeNames = wholeFileNames(new Map(found.map((file) => [file.fileName, file.source])));
   const listed = [
     ...(source === undefined ? [] : [{ fileName: "season.md", source }]),
-    ...found.filter(({ fileName }) => !isMembersOnly(fileName)),
+    ...found.flatMap((file) => {
+      const fileName = wholeNames.get(file.fileName);
+      if (fileName === undefined) return isMembersOnly(file.fileName) ? [] : file;
+      return fileName.includes("/") || isSessionFile(fileName, file.source, true) ? { ...file, fileName } : [];
+    }),
   ];
   const copies = findSeasonCopies(source === undefined ? [{ fileName: "season.md", source: "" }, ...listed] : listed);
-  const ignored = found.filter(({ fileName }) => isMembersOnly(fileName));
+  const ignored = found.filter(({ fileName }) => isMembersOnly(fileName) && !wholeNames.has(fileName));
   const versions = new SeasonVersions({ folderName, listed, copies, ignored, registry, preparsed, hasPassedGate });
   const { stored, whole, shown } = versions;
   const all = [...stored.sessions]
     .map(([fileName, { session: asStored, problems }]) => {
       const { isPrivate: _, ...session } = whole.sessions.get(fileName)?.session ?? asStored;
       const publicVersion = shown.sessions.get(fileName)?.session;
-      if (!publicVersion || asStored.isPrivate) return { session: asPrivateSession(session, registry), problems };
+      const place = wholeNames.has(movedTextFileOf(fileName)) && { storedAs: movedTextFileOf(fileName) };
+      if (!publicVersion || asStored.isPrivate)
+        return { session: { ...asPrivateSession(session, registry), ...place }, problems };
       return { session: { ...session, ...versions.privacyOf(fileName, publicVersion) }, problems };
     })
     .toSorted((a, b) => rankOf(a.session) - rankOf(b.session) || (a.session.fileName < b.session.fileName ? -1 : 1));

@@ -15,7 +15,7 @@ import { parseSession } from "../session/parse-session";
 import type { PreparsedLookup } from "../session/preparsed";
 import { isRemarksFile } from "../session/remarks-file";
 import { withBook } from "../session/season-book";
-import type { SessionFile } from "../session/session-file";
+import { datedName, type SessionFile } from "../session/session-file";
 import { withFiledQuestions } from "./filed-questions";
 import { doubtsIn, factsOf } from "./gated-files";
 import { damagedDetails, type Details, detailsSection, parseDetails } from "./members-only";
@@ -53,6 +53,18 @@ const joined = (text: string, ...parts: readonly string[]): string =>
 function linesOfEnding(text: string, ending: string): NonNullable<Session["minutesFile"]> {
   const end = splitIntoLines(text).length;
   return { start: text.endsWith(ending) ? end - splitIntoLines(ending).length : end, end };
+}
+
+/** Numbers the sessions whose files are named by date, in that order, after all that have a number. */
+function withDatedNamesNumbered(sessions: Version["sessions"]): Version["sessions"] {
+  const last = Math.max(0, ...[...sessions.values()].map(({ session }) => session.number));
+  const dated = [...sessions]
+    .filter(
+      ([name, { session }]) => datedName.test(name) && session.number === 0 && !session.closing && !session.isPrivate,
+    )
+    .toSorted(([one], [other]) => (one < other ? -1 : 1))
+    .map(([name, each], at) => [name, { ...each, session: { ...each.session, number: last + at + 1 } }] as const);
+  return new Map([...sessions, ...dated]);
 }
 
 export class SeasonVersions {
@@ -109,7 +121,7 @@ export class SeasonVersions {
     return names.some(differs) ? { publicVersion } : {};
   }
 
-  /** The members-only folder knows a session by its file's name, so renaming that file alone would hide its text. */
+  /** Reports the files in members-only whose text no page shows. */
   warnings(): readonly Problem[] {
     const owners = this.#files.flatMap(({ fileName }) => [fileName, minutesFileOf(fileName)]);
     const owned = new Set([...owners, ...owners.map(movedTextFileOf)]);
@@ -119,7 +131,8 @@ export class SeasonVersions {
     return [
       ...(this.details ? [] : [damagedDetails]),
       ...strays.map(
-        ([name]) => `${name} belongs to no session. If you have renamed its session's file, rename it too.`,
+        ([name]) =>
+          `${name} belongs to no session. Name it after its session's file or, if it is a whole session, give it “private: true”.`,
       ),
     ].map((message) => ({ line: 0, message, severity: "warning" }));
   }
@@ -209,6 +222,6 @@ export class SeasonVersions {
       const flag = minutes !== "" && { minutesFile: linesOfEnding(source, minutes) };
       sessions.set(fileName, { session: { ...withBook(withRemarks(session, texts), own), ...flag }, problems });
     }
-    return { own, sessions };
+    return { own, sessions: withDatedNamesNumbered(sessions) };
   }
 }

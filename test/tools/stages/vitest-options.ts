@@ -1,4 +1,6 @@
 // The options that Vitest's projects share with the configuration for mutation testing.
+import { tmpdir } from "node:os";
+import { join } from "node:path";
 import { defaultExclude, type TestUserConfig, type ViteUserConfig } from "vitest/config";
 import { cachePath, projectRoot } from "../../editor/paths.ts";
 import { unselectedFolders } from "../../simulations/selected-labs.ts";
@@ -29,8 +31,11 @@ export const inNode = (include: string, ...exclude: readonly string[]) =>
     exclude: [...defaultExclude, "test/{pages,e2e,editor}/**", ...unselectedFolders(), ...exclude],
     expect: { requireAssertions: true },
     setupFiles: ["test/support/seed.ts", "test/support/isolate-mocks.ts"],
-    // Saves a third of each start of the terminal program.
-    env: { NODE_COMPILE_CACHE: cachePath("compile-cache") },
+    env: {
+      // Saves a third of each start of the terminal program.
+      NODE_COMPILE_CACHE: cachePath("compile-cache"),
+      IDSRG_PERSONAL_FOLDER: join(tmpdir(), `idsrg-personal-${process.pid}`),
+    },
     // Generous, so that only an unresolved promise reaches it and a busy machine does not.
     testTimeout: 300_000,
     hookTimeout: 300_000,

@@ -30,6 +30,7 @@ import { startHereCommands } from "../commands/start-here";
 import { siteCommands } from "../commands/publish-season";
 import { versionCommands } from "../commands/version-commands";
 import { makeTextPublicAgain, movePrivateText } from "../commands/move-private-text";
+import { watchMembersOnly } from "../library/members-only";
 import { makeSelectionPrivate, watchPrivateText } from "../commands/private-text";
 
 export async function createServices(
@@ -79,6 +80,10 @@ export async function createServices(
     ...userLabCommands(services),
     ...siteCommands(services),
   };
-  context.subscriptions.push(registerLanguageFeatures(core.library), watchPrivateText(services));
+  context.subscriptions.push(
+    registerLanguageFeatures(core.library),
+    watchPrivateText(services),
+    watchMembersOnly(core.library, core.personalStore),
+  );
   return { ...services, commands, run: (id, subject) => runCommand(commands, core.log, id, subject) };
 }

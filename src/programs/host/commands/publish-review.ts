@@ -1,13 +1,17 @@
-// What the organiser is asked before a website is written: whether its new text may go out.
+// What the organiser is asked before a website is written: whether its new text may go out, and what leaves may go.
 import * as vscode from "vscode";
 import { ellipsise, formatCount, lettersAndDigits } from "#base/text";
 import { hashText } from "#reading/hash";
 import type { SiteReport } from "#programs/site/publishing";
 import { showReadonlyDocument } from "../platform/readonly-document";
 
-const listsOf = ({ audience, published, withheld, warnings }: SiteReport) =>
+const listsOf = ({ audience, published, withheld, warnings, leaving }: SiteReport) =>
   [
     [vscode.l10n.t("Warnings:"), warnings],
+    [
+      vscode.l10n.t("Leaves the website:"),
+      leaving.flatMap(({ place, lines }) => lines.map((line) => `${place}: ${line}`)),
+    ],
     [
       audience === "internal" ? vscode.l10n.t("Goes on the internal site:") : vscode.l10n.t("Will be public:"),
       published,
@@ -62,15 +66,18 @@ export function hasUnseenText({ audience, unseen }: SiteReport, seen: readonly s
 
 /** Returns whether the organiser lets the new text go out. An update omits the lists that are the same every week. */
 export async function confirmContents(site: SiteReport, isUpdate: boolean): Promise<boolean> {
-  const [warnings, ...standing] = listsOf(site);
-  const lists = [warnings, ...(isUpdate ? [] : standing)].filter(([, lines]) => lines.length > 0);
+  const [warnings, leaving, ...standing] = listsOf(site);
+  const lists = [warnings, leaving, ...(isUpdate ? [] : standing)].filter(([, lines]) => lines.length > 0);
   const linesMax = Math.floor(DIALOG_LINES_MAX / (lists.length + Math.sign(site.unseen.length)));
   const shortLists = lists.map(([heading, lines]) => shortList(heading, lines, linesMax));
   // The warnings come before the new text, which may fill the dialog.
   const detail = shortLists
     .toSpliced(Math.sign(site.warnings.length), 0, ...newTextLists(site.unseen, linesMax))
     .join("\n\n");
-  const question = vscode.l10n.t("Include this in the website that you will upload?");
+  const question =
+    site.unseen.length === 0 && site.leaving.length > 0
+      ? vscode.l10n.t("Take this off the website?")
+      : vscode.l10n.t("Include this in the website that you will upload?");
   const write = vscode.l10n.t("Write the Website");
   const read = vscode.l10n.t("Read All of It");
   const answer = await vscode.window.showInformationMessage(question, { modal: true, detail }, write, read);

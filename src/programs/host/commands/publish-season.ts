@@ -40,7 +40,7 @@ interface Job {
   readonly site: Site;
   readonly out: vscode.Uri;
   readonly chosen: ChosenCopies | undefined;
-  /** A scripted job asks nothing. An update asks only about new text. */
+  /** A scripted job asks nothing. An update asks only about text that is new or leaves. */
   readonly mode: "scripted" | "update" | "full";
   /** Whether the seasons and the folder are those of the last time. */
   readonly isRemembered: boolean;
@@ -58,7 +58,8 @@ async function publish(services: FeatureServices, job: Job): Promise<void> {
   const publication = await prepare(services, job);
   if (!publication) return;
   if (publication.hasOwnCode && !vscode.workspace.isTrusted) return offerToTrust(tell, () => publish(services, job));
-  const needsReview = mode === "full" || (mode === "update" && hasUnseenText(publication, job.seen));
+  const hasChanged = hasUnseenText(publication, job.seen) || publication.leaving.length > 0;
+  const needsReview = mode === "full" || (mode === "update" && hasChanged);
   if (needsReview && !(await confirmContents(publication, isRemembered))) return;
   const isWritten = await withProgress(vscode.l10n.t("Writing the website…"), async (progress) => {
     await publication.write(progress);

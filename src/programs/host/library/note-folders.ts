@@ -10,7 +10,8 @@ import { ignoring } from "#programs/wire/failures";
 import type { StateKey } from "#programs/wire/stored-keys";
 import { builtInSeasons, standaloneSeasonName } from "./built-in-sessions";
 import type { SessionEntry } from "./catalogue";
-import { type HomeFolder, homeFolderName, parseAuthorName, parseHomeFolder, parseNotesFolder } from "./notes-path";
+import { homeFolderName } from "#reading/notes/versions";
+import { type HomeFolder, parseAuthorName, parseHomeFolder, parseNotesFolder } from "./notes-path";
 import type { ListedPaper } from "./papers/paper-list";
 import type { StateStore } from "./progress";
 import type { NoteAudience } from "#reading/model/note";
@@ -246,9 +247,9 @@ export class NoteFolders implements vscode.Disposable {
     return survey ? this.#shared(notesRoot(survey.folder), "workspace") : personal(this.home);
   }
 
-  /** A session's file is in <folder>/sessions/<season>/. Its shared notes are in that folder, open or not. */
-  #groupFolders({ uri, seasonName, formerSeasonName, season }: SessionEntry): NoteFolderList {
-    const folder = vscode.Uri.joinPath(vscode.Uri.parse(uri, true), "../../..");
+  /** A season is in <folder>/sessions/. Its shared notes are in that folder, open or not. */
+  #groupFolders({ folder: seasonFolder, seasonName, formerSeasonName, season }: SessionEntry): NoteFolderList {
+    const folder = vscode.Uri.joinPath(vscode.Uri.parse(seasonFolder, true), "../..");
     const names = [seasonName, ...(formerSeasonName === undefined ? [] : [formerSeasonName])];
     const isOpen = writableFolders().some((each) => isSame(each, folder));
     const known = isOpen ? undefined : this.#known.findLast(({ group }) => group === folder.toString());

@@ -1,6 +1,7 @@
 // Validates the settings and the names that determine the paths of notes files.
 import { collapseWhitespace } from "#base/text";
 import { isAuthorName } from "#reading/notes/note-author";
+import { homeFolderName } from "#reading/notes/versions";
 import { mainTitle } from "#reading/model/citation";
 import type { Reading } from "#reading/model/session";
 
@@ -30,8 +31,6 @@ interface Machine {
 
 /** Matches %NAME%, ${userHome}, ${env:NAME}, ${NAME} and a leading $NAME. */
 const variablePattern = /%([a-z_][\w()]*)%|\$\{(?:env:)?([^}]*)\}|^\$(\w+)/gi;
-
-export const homeFolderName = "IDSRG Notes";
 
 export interface HomeFolder {
   /** Undefined if there is no home directory to start from. */

@@ -74,7 +74,7 @@ export function seasonEntry(parsed: SeasonContent, location: SeasonLocation, con
       original: uriOf(original.fileName),
     })),
     sessions: checked.map(({ session, problems, pdf, remarksFiles }) => ({
-      uri: uriOf(session.fileName),
+      uri: uriOf(session.storedAs ?? session.fileName),
       origin,
       folder,
       seasonName: name,

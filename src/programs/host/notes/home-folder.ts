@@ -3,7 +3,7 @@ import * as vscode from "vscode";
 import { errorMessage } from "#base/errors";
 import { formatCount, joinList } from "#base/text";
 import { homeSetting, seasonsWithNotes } from "../library/note-folders";
-import { homeFolderName } from "../library/notes-path";
+import { homeFolderName } from "#reading/notes/versions";
 import { storeIn } from "../library/personal-store";
 import { baseName, exists, isSameFolder, listFolder, browse } from "../platform/files";
 import { isInGroupFolder, writeWhole } from "../platform/group-gate";

@@ -21,7 +21,7 @@ import { pdfCleaner } from "../attachments/published-pdf";
 import { createLabRegistry, shippedLabs } from "../read/read-labs";
 import type { SeasonFolder } from "../read/read-season-folder";
 import type { SourceRequest, Sources } from "../read/read-sources";
-import { fingerprintsOf, type PublishedText, unseenTexts } from "./review";
+import { leavingTexts, manifestLines, type PublishedText, unseenTexts } from "./review";
 import { seasonWarnings } from "./season-warnings";
 import { chooseLibrary, describeLibrary } from "./used-library";
 import { refuseIfDeployed } from "../write/workflow";
@@ -43,14 +43,18 @@ export interface SiteReport extends Disclosure {
   readonly hasOwnCode: boolean;
   /** The group's text that is not on the site yet. */
   readonly unseen: readonly PublishedText[];
+  /** The group's text that is on the site, and would no longer be. */
+  readonly leaving: readonly PublishedText[];
 }
 
 export interface CheckedSite {
   readonly content: SiteContent;
   /** The files that need no rendering: scripts, styles, posters and whatever the seasons attach. */
   readonly copies: SiteFiles;
-  /** The fingerprints of the group's text, for the site's manifest. */
-  readonly fingerprints: readonly string[];
+  /** The group's text, for the site's manifest. */
+  readonly texts: readonly string[];
+  /** By folder, the names of the sessions whose minutes come from members-only. */
+  readonly minutes: ReadonlyMap<string, readonly string[]>;
   readonly report: SiteReport;
 }
 
@@ -111,11 +115,13 @@ export async function checkSite(sources: Sources, request: CheckRequest): Promis
       ...[...assets, ...own.modules].map(([path, bytes]) => [content.assets + path, bytes] as const),
       ...seasons.flatMap((season) => season.copies()),
     ]),
-    fingerprints: fingerprintsOf(texts),
+    texts: manifestLines(texts),
+    minutes: new Map(folders.map(({ folder, minuted }) => [folder, minuted])),
     report: {
       audience,
       hasOwnCode: own.labs.some(({ isTrusted }) => isTrusted),
       unseen: unseenTexts(texts, previous?.texts ?? []),
+      leaving: leavingTexts(texts, previous?.texts ?? []),
       ...joinDisclosures([
         ...seasons.map((each) => each.disclosure()),
         own,

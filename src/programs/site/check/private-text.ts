@@ -42,6 +42,8 @@ export interface RedactedFolder extends Pick<SeasonFolder, "folder" | "pages" | 
   /** Whether the season has a call, published or not. */
   readonly mentionsCall: boolean;
   readonly withheld: readonly string[];
+  /** The names of the sessions whose minutes come from members-only. */
+  readonly minuted: readonly string[];
   readonly isWithheld: WithheldTest;
   /** Returns the ids of a file's notes that are on a session's private questions, readings or passages. */
   readonly notesOnPrivateParts: (
@@ -63,6 +65,7 @@ export const unredacted = (source: SeasonFolder): RedactedFolder => ({
   hasCall: () => false,
   mentionsCall: false,
   withheld: [],
+  minuted: [],
   isWithheld: nothingWithheld,
   notesOnPrivateParts: () => [],
 });
@@ -149,6 +152,7 @@ export function redactSeason(
       ...moved.map(({ fileName }) => `The text in ${fileName}`),
       ...describeUnplaced(stored),
     ],
+    minuted: minuted.filter((session) => !unminuted.includes(session)).map(({ fileName }) => fileName),
     isWithheld: withheldTest(
       [publicText, ...ignored.map((file) => file.source)].join("\n"),
       files.flatMap((file) => (privateFiles.includes(file.fileName) ? [] : file.source)).join("\n"),

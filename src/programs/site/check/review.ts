@@ -1,5 +1,7 @@
-// The group's own words on a website, for the organiser to read before they go out. The site's manifest holds a
-// fingerprint of each line, so an update shows only what is new.
+// The group's own words on a website, for the organiser to read before they go out. The site's manifest lists the
+// lines that it has, so an update shows only what is new and what leaves.
+import { addToGroup } from "#base/maps";
+import { formatCount } from "#base/text";
 import { unescapeMarkdown } from "#reading/markdown/text-as-markdown";
 import { allBlocks, linesOfBlock, readBlocks, splitIntoLines } from "#reading/markdown/block-model";
 import { readLinks } from "#reading/markdown/inline-model";
@@ -96,7 +98,16 @@ export function textsOf(season: Season, about: string): readonly PublishedText[]
   ];
 }
 
-const fingerprintOf = (line: string): string => contentHash([line]);
+const fingerprintsOf = (line: string): readonly string[] => line.split(separator).map((part) => contentHash([part]));
+
+/** Each is a place and one of its lines, with a tab between them. Up to 0.14, a manifest had only fingerprints. */
+export const manifestLines = (texts: readonly PublishedText[]): readonly string[] => [
+  ...new Set(texts.flatMap(({ place, lines }) => lines.map((line) => `${place}\t${line}`))),
+];
+
+const lineIn = (entry: string): string => entry.slice(entry.indexOf("\t") + 1);
+const fingerprintsIn = (entry: string): readonly string[] =>
+  entry.includes("\t") ? fingerprintsOf(lineIn(entry)) : [entry];
 
 /** Removes a line's markup. A link keeps its destination, because that is published too. */
 const asRead = (line: string): string =>
@@ -110,26 +121,38 @@ const asRead = (line: string): string =>
   );
 
 /** Returns the lines that the site does not have yet, as members will read them. */
-export function unseenTexts(
-  texts: readonly PublishedText[],
-  fingerprints: readonly string[],
-): readonly PublishedText[] {
-  const published = new Set(fingerprints);
-  const isSeen = (part: string): boolean => published.size > 0 && published.has(fingerprintOf(part));
+export function unseenTexts(texts: readonly PublishedText[], manifest: readonly string[]): readonly PublishedText[] {
+  const published = new Set(manifest.flatMap(fingerprintsIn));
+  const isSeen = (line: string): boolean =>
+    published.size > 0 && fingerprintsOf(line).every((each) => published.has(each));
   // Seasons share some places, such as the list of what is attached.
   const listed = new Set<string>();
   return texts
     .map(({ place, lines, isPlain }) => {
-      const unseen = lines.filter((line) => !line.split(separator).every(isSeen) && !listed.has(`${place}\n${line}`));
+      const unseen = lines.filter((line) => !isSeen(line) && !listed.has(`${place}\n${line}`));
       for (const line of unseen) listed.add(`${place}\n${line}`);
       return { place, lines: isPlain ? unseen : unseen.map(asRead) };
     })
     .filter(({ lines }) => lines.length > 0);
 }
 
-export const fingerprintsOf = (texts: readonly PublishedText[]): readonly string[] =>
-  [
-    ...new Set(texts.flatMap(({ lines }) => lines.flatMap((line) => line.split(separator)).map(fingerprintOf))),
-  ].toSorted();
+/** Returns the text that the site has, and that `texts` lack. Of a line of facts, that is only the facts that go. */
+export function leavingTexts(texts: readonly PublishedText[], manifest: readonly string[]): readonly PublishedText[] {
+  const kept = new Set(manifest.length === 0 ? [] : manifestLines(texts).flatMap(fingerprintsIn));
+  const isKept = (entry: string): boolean => fingerprintsIn(entry).every((each) => kept.has(each));
+  const gone = manifest.filter((entry) => !isKept(entry));
+  const places = new Map<string, string[]>();
+  for (const entry of gone.filter((each) => each.includes("\t"))) {
+    const parts = lineIn(entry)
+      .split(separator)
+      .filter((part) => !isKept(`\t${part}`));
+    addToGroup(places, entry.slice(0, entry.indexOf("\t")), asRead(oneLine(parts)));
+  }
+  if (places.size === 0 && gone.length > 0)
+    places.set("The last website", [
+      `${formatCount(gone.length, "line")}, whose words an earlier release did not record`,
+    ]);
+  return [...places].map(([place, lines]) => ({ place, lines }));
+}
 
 const placeOf = ({ number, closing }: Session): string => (closing ? "closing article" : `session ${number}`);

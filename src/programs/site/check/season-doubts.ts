@@ -20,6 +20,7 @@ import { hasPrivateTag, privatePoints, publicSession, withoutPrivateTags } from 
 import { isPrivateFile } from "#reading/publishing/private-files";
 import { hasBegun } from "#reading/minutes/public-minutes";
 import { remarksFileOf } from "#reading/remarks/attach-remarks";
+import { wholeFileNames } from "#reading/season/members-only";
 import { extractKeptLines } from "#reading/session/kept-lines";
 import type { SessionFile } from "#reading/session/session-file";
 import { type Doubt, fileDoubts, leftoverDoubt, lineDoubt, nameDoubts, roomDoubts, type StoredFile } from "./doubts";
@@ -69,9 +70,9 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
     (file) => file.fileName !== "season.md" && isPrivatePage(file.fileName, file.source, season),
   );
   const textsIn = (some: readonly SessionFile[]): readonly string[] => some.map((file) => file.source);
-  const hasCall = mayPublish(season, "call-links")
-    ? () => false
-    : callTest(stored.callLocations, textsIn([...all, ...ignored]), season.ask);
+  const hasKnownCall = callTest(stored.callLocations, textsIn([...all, ...ignored]), season.ask);
+  const hasCall = (text: string): boolean =>
+    !mayPublish(season, "call-links") && (hasKnownCall(text) || stored.hasRecordedCall(text));
   // A session with a doubt has no public points yet.
   const hiddenPoints = season.sessions.flatMap((session) => (session.doubts ? [] : privatePoints(session)));
   // Another session's minutes name a question by its words or by its id.
@@ -99,6 +100,9 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
   const movedPoints = hiddenPointsIn(movedText, shownText);
   const hasPrivateAnchor = privateAnchorTest(movedText, shownText);
   const names = all.map(({ fileName }) => fileName);
+  const movedNames = [
+    ...wholeFileNames(new Map([...all, ...ignored].map((file) => [file.fileName, file.source]))).values(),
+  ];
 
   /** A link's label and its anchor are published, and may well say what it leads to. */
   const leadsToPrivate = (link: Inline, text: string): boolean => {
@@ -113,6 +117,7 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
     const to = parseDestination(href);
     // A page's name raises a doubt about the page itself.
     if (to.kind === "file" && !/\.md$/i.test(to.path)) return saysPrivate(wordsOfName(to.path));
+    if (to.kind === "file" && findNamedFile(to.path, movedNames) !== undefined) return true;
     if (to.kind === "file") return privateFiles.some(({ fileName }) => fileName === findNamedFile(to.path, names));
     const hidden = season.sessions.filter(({ isPrivate }) => isPrivate);
     if (to.kind === "session") return hidden.some(({ id }) => id === to.id);

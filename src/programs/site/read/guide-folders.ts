@@ -59,6 +59,7 @@ export function redactGuide(
   redact: (source: SeasonFolder) => RedactedFolder,
 ): RedactedFolder {
   const callLocations = [guide, ...seasons].flatMap((each) => each.callLocations);
-  const redacted = redact({ ...guide, season: { ...guide.season, publish: [] }, callLocations });
+  const hasRecordedCall = (text: string): boolean => seasons.some((each) => each.hasRecordedCall(text));
+  const redacted = redact({ ...guide, season: { ...guide.season, publish: [] }, callLocations, hasRecordedCall });
   return { ...redacted, season: { ...redacted.season, publish: [] } };
 }

@@ -20,12 +20,13 @@ import {
   publishedRemarksProblems,
   readSeason,
 } from "#reading/typesetting";
-import { locationsOf } from "#reading/publishing/calls";
+import { locationsOf, plain } from "#reading/publishing/calls";
 import { listFolder, readText, readTexts } from "../files";
 import { finishInterruptedChange } from "../write/write-files";
 import { isInSessions } from "./season-layout";
 import { detailsFile, ignoredFolders } from "#reading/publishing/audience";
 import { damagedDetails, parseDetails } from "#reading/season/members-only";
+import { callEntries, parseRecord, recordFile } from "#reading/season/private-record";
 import type { SeasonCopy } from "#reading/season/season-copies";
 import { extendsStem, isConflictCopy } from "#reading/conflict-copies";
 
@@ -45,6 +46,8 @@ export interface SeasonFolder {
   readonly pages: Readonly<Record<string, string>>;
   /** Says where the group's calls are: its `where` fields, and the links that were moved out of its files. */
   readonly callLocations: readonly string[];
+  /** Whether a text has the link of a call that is stored in members-only on any computer. */
+  readonly hasRecordedCall: (text: string) => boolean;
   /** Whether a file names a simulation that the registry lacks. */
   readonly lacksLab: boolean;
   /** Each has the form "FILE:LINE: message". */
@@ -183,6 +186,7 @@ export async function readSeasonFolder(
   const [page, corrections] = await Promise.all(
     [pageFileName, correctionsFileName].map((name) => readText(join(folder, name))),
   );
+  const record = parseRecord(await readText(join(folder, recordFile)));
   return {
     folder,
     season,
@@ -193,6 +197,7 @@ export async function readSeasonFolder(
     imported: { page, corrections },
     pages,
     callLocations: [...locationsOf(season), ...(await readMovedCalls(folder))],
+    hasRecordedCall: (text) => record.size > 0 && callEntries(plain(text, season.ask)).some((each) => record.has(each)),
     lacksLab,
     errors: [...blocking.map(describeCopy), ...loneCopies, ...conflicts, ...located("error")],
     warnings: [

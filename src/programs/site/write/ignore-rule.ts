@@ -1,5 +1,5 @@
 // Makes Git ignore a members-only folder. Three rules do so, because each can be absent:
-// - the folder's own .gitignore ignores itself, so no branch removes it, and it precedes a repository that is made later;
+// - the folder's own .gitignore ignores itself, so no branch removes it, and it covers a repository made later;
 // - the repository's info/exclude outlasts the folder, and the tracked .gitignore that 0.14 put in it;
 // - a .gitignore beside the folder is committed, and covers a folder that somebody makes by hand in a clone.
 import { appendFileSync, existsSync, mkdirSync, statSync } from "node:fs";
@@ -40,7 +40,7 @@ export function excludeMembersOnly(parent: string): void {
   addRule(join(gitFolderOf(repository), "info/exclude"), route.join("/"));
 }
 
-/** Adds the rules that lie outside a members-only folder which is about to be created. */
+/** Adds the rules outside the folder. One of them is a change to commit, so mere reading must not call this. */
 export function prepareRepository(parent: string): void {
   excludeMembersOnly(parent);
   if (repositoryOf(parent) !== undefined) addRule(join(parent, ".gitignore"), `/${membersOnlyFolder}`);

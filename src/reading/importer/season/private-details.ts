@@ -18,11 +18,20 @@ import {
   locationIn,
   parseDetails,
   publicValue,
+  wholeFileNames,
   withDetails,
 } from "#reading/season/members-only";
+import {
+  callEntries,
+  formatRecord,
+  parseRecord,
+  recordFile,
+  sessionEntries,
+  textEntry,
+} from "#reading/season/private-record";
 import { quoted, setField } from "#reading/session/edit-front-matter";
 import { extractKeptLines, fenceKeptLines, keptLinesHeading, setKeptLines } from "#reading/session/kept-lines";
-import { keepingLineEndings } from "#reading/lossless";
+import { keepingLineEndings, withLineFeeds } from "#reading/lossless";
 import { type Corrections, noCorrections, readCorrections, writeCorrections } from "../corrections";
 import type { GroupPage } from "../page";
 import { extraColumns, publicLineTest } from "../public-lines";
@@ -34,9 +43,12 @@ const records = [correctionsFileName, pageFileName];
 const ignored = (name: string): string => `${membersOnlyFolder}/${name}`;
 const isSeasonText = (name: string): boolean => /^[^/]+\.md$/i.test(name) && name !== pageFileName;
 
-/** Whether private text has been moved out of one of the season's own files. */
-export const hasMovedText = (stored: FileTexts, name: string): boolean =>
+const hasMovedTextHere = (stored: FileTexts, name: string): boolean =>
   isSeasonText(name) && Boolean(stored.get(movedTextFileOf(name)));
+
+/** Whether private text has been moved out of one of the season's own files, on any computer. */
+export const hasMovedText = (stored: FileTexts, name: string): boolean =>
+  hasMovedTextHere(stored, name) || parseRecord(stored.get(recordFile)).has(textEntry(name, stored.get(name)));
 
 /** Reads the files called `names`, season.md, the records of the last import and the members-only files. */
 export async function readStored<Location>(
@@ -44,7 +56,7 @@ export async function readStored<Location>(
   folder: Location,
   names: readonly string[] = [],
 ): Promise<FileTexts> {
-  const own = ["season.md", ...names, ...records];
+  const own = ["season.md", ...names, ...records, recordFile];
   const all = new Set([...own, ...own.map(ignored), detailsFile]);
   const read = async (name: string) => ({ name, text: await files.read(files.join(folder, name)) });
   const texts = await Promise.all([...all].map(read));
@@ -66,9 +78,13 @@ function detailsIn(stored: FileTexts): Details {
   return details;
 }
 
-export function wholeTexts(stored: FileTexts): FileTexts {
+const renamed = (texts: FileTexts, names: ReadonlyMap<string, string>): FileTexts =>
+  new Map([...texts].map(([name, text]) => [names.get(name) ?? name, text]));
+
+export function wholeTexts(onDisk: FileTexts): FileTexts {
+  const stored = renamed(onDisk, wholeFileNames(onDisk));
   const details = detailsIn(stored);
-  const own = [...stored].filter(([name]) => !name.startsWith(ignored("")) && !records.includes(name));
+  const own = [...stored].filter(([name]) => !isMembersOnly(name) && ![...records, recordFile].includes(name));
   return new Map([
     ...own.map(([name, text]) => [name, withDetails(text, details[name])] as const),
     ...records.flatMap((name) => {
@@ -195,7 +211,7 @@ function splitFile(name: string, whole: string, rules: Rules): readonly [string,
 function quotesMovedText(page: string, stored: FileTexts): boolean {
   const letters = lettersAndDigits(page);
   return [...stored.keys()]
-    .filter((name) => hasMovedText(stored, name))
+    .filter((name) => hasMovedTextHere(stored, name))
     .flatMap((name) => stored.get(movedTextFileOf(name))?.split("\n") ?? [])
     .map((line) => lettersAndDigits(withoutPrivateTags(line).replace(/^[ -]*\w+:/, "")))
     .some((line) => line.length > 2 && letters.includes(line));
@@ -208,13 +224,65 @@ export interface StoredChanges {
   readonly notice: string;
 }
 
-/** `whole` holds the season's files after a change, and `stored` holds them as they were read. */
-export function storedChanges(stored: FileTexts, whole: FileTexts): StoredChanges {
+/**
+ * Returns the files that an import must not write, because its page may still have text that somebody has made private
+ * on another computer. Only the page of the last import could tell that text from what is new.
+ */
+function filesPrivateElsewhere(stored: FileTexts, whole: FileTexts, entries: ReadonlySet<string>): readonly string[] {
+  const isRisky = ([name, text]: readonly [string, string]): boolean =>
+    stored.has(name)
+      ? !lastImport(stored).text && entries.has(textEntry(name, stored.get(name))) && text !== stored.get(name)
+      : sessionEntries(text).some((entry) => entries.has(entry));
+  return [...whole]
+    .filter(([name]) => isSeasonText(name))
+    .filter(isRisky)
+    .map(([name]) => name);
+}
+
+/** `changed` holds the season's whole files after a change, and `onDisk` holds them as they were read. */
+export function storedChanges(onDisk: FileTexts, changed: FileTexts, { isImport = false } = {}): StoredChanges {
+  const privateNames = wholeFileNames(onDisk);
+  const stored = renamed(onDisk, privateNames);
+  const [recorded, known] = [parseRecord(stored.get(recordFile)), parseRecord(stored.get(ignored(recordFile)))];
+  const elsewhere = new Set([...recorded].filter((entry) => !known.has(entry)));
+  const skipped = isImport ? filesPrivateElsewhere(stored, changed, elsewhere) : [];
+  const whole = new Map([...changed].filter(([name]) => !skipped.includes(name)));
+  const hidesRows = privateNames.size > 0 || [...elsewhere].some((entry) => !entry.startsWith("call"));
+  const { texts, notice } = withDetailsApart(stored, whole, hidesRows);
+  const after = new Map([...stored, ...texts]);
+  const forImports = [
+    ...[...after].flatMap(([name, text]) => (hasMovedTextHere(after, name) ? textEntry(name, text) : [])),
+    ...[...privateNames.values()].flatMap((name) => sessionEntries(after.get(name) ?? "")),
+  ];
+  const here = [
+    ...(after.has(correctionsFileName) ? forImports : []),
+    ...Object.values(detailsIn(after)).flatMap(({ call = "" }) => callEntries(call)),
+  ];
+  const record = [
+    [recordFile, formatRecord([...elsewhere, ...here])],
+    [ignored(recordFile), formatRecord(here)],
+  ] as const;
+  const paths = new Map([...privateNames].map(([path, name]) => [name, path]));
+  return {
+    texts: new Map([
+      ...renamed(texts, paths),
+      ...record.filter(([name, text]) => text !== withLineFeeds(stored.get(name) ?? "")),
+    ]),
+    notice: [notice, skipped.length > 0 ? skippedNotice : ""].filter(Boolean).join(" "),
+  };
+}
+
+const skippedNotice =
+  "The sessions that have private text on another computer were left as they are. To update them too, import again " +
+  `with a copy of that computer’s ${membersOnlyFolder} folder.`;
+
+/** `hidesRows` is set if the page may have private sessions, or text that is private on another computer. */
+function withDetailsApart(stored: FileTexts, whole: FileTexts, hidesRows: boolean): StoredChanges {
   const changed = (texts: Iterable<readonly [string, string]>): FileTexts =>
     new Map([...texts].filter(([name, text]) => text !== stored.get(name)));
   const settings = fieldsOf(whole.get("season.md") ?? "");
   // Details that have once been kept out of Git do not return to it merely because the audience changes.
-  if (settings.audience === "internal" && ![...stored.keys()].some(isMembersOnly))
+  if (settings.audience === "internal" && !hidesRows && ![...stored.keys()].some(isMembersOnly))
     return { texts: changed(whole), notice: "" };
   const before = detailsIn(stored);
   const rules = rulesFor(whole, settings, before);
@@ -232,7 +300,7 @@ export function storedChanges(stored: FileTexts, whole: FileTexts): StoredChange
     if (Object.keys(entry).length > 0) details.set(name, entry);
     else details.delete(name);
   }
-  const isPagePrivate = rules.isPagePrivate || quotesMovedText(whole.get(pageFileName) ?? "", stored);
+  const isPagePrivate = rules.isPagePrivate || hidesRows || quotesMovedText(whole.get(pageFileName) ?? "", stored);
   if (isPagePrivate && stored.get(pageFileName)) moved.push(pageFileName);
   const isDetailsChanged = JSON.stringify([...details]) !== JSON.stringify(Object.entries(before));
   const texts = changed([

@@ -131,10 +131,15 @@ describe("the code", () => {
         "check/doubts",
         "move/restore",
         "read/read-season-folder",
+        "members-only-folder",
         "write/ignore-rule",
+        "write/linked-files",
         "write/output-folder",
         "write/record-audience",
+        "write/record-ids",
         "write/repository",
+        "write/versions",
+        "write/whole-files",
         "write/workflow",
       ]
         .map((name) => `site/${name}.ts`)

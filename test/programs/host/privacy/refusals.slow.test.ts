@@ -276,7 +276,7 @@ it("an assistant gets no paper without trust", async () => {
 it("new text is not published without consent", async () => {
   await openClub();
   const lists = { published: [], withheld: [], warnings: [], unseen: [{ place: "", lines: ["New"] }] };
-  expect(await confirmContents({ ...lists, audience: "public", hasOwnCode: false }, true)).toBe(false);
+  expect(await confirmContents({ ...lists, audience: "public", hasOwnCode: false, leaving: [] }, true)).toBe(false);
 });
 
 it("a page gets no image from outside its season", async () => {

@@ -125,5 +125,7 @@ async function attach(copy: PersonalCopy): Promise<void> {
   const taken = new Set(names.map((name) => name.toLowerCase().replace(/\.pdf$/, "")));
   const path = `${papers}/${claimUniqueName(stemOf(reading), taken)}.pdf`;
   await writeWhole(vscode.Uri.joinPath(season, path), bytes);
-  await applyChanges(season, [{ name: entry.session.fileName, change: attachPdf(reading.id, path, kindOf(copy)) }]);
+  await applyChanges(season, [
+    { name: entry.session.storedAs ?? entry.session.fileName, change: attachPdf(reading.id, path, kindOf(copy)) },
+  ]);
 }

@@ -56,7 +56,7 @@ async function shareReading(services: FeatureServices, subject: unknown, prompt:
   const home = homeOf({ entry, reading: reading.id }, allSessions(await services.library.catalogue())).entry;
   const session = home.origin === "workspace" ? vscode.Uri.parse(home.uri, true) : undefined;
   const project = session
-    ? vscode.Uri.joinPath(session, "../../..")
+    ? vscode.Uri.joinPath(vscode.Uri.parse(home.folder, true), "../..")
     : await pickWritableFolder(
         ".",
         vscode.l10n.t("Open a folder first, so that your assistant can save its work there."),

@@ -8,7 +8,13 @@ import { hashText } from "#reading/hash";
 import { ignoring } from "#programs/wire/failures";
 import { compress, decompress } from "#programs/wire/compress";
 import { KeyedQueue } from "#programs/wire/queue";
-import { isIntact, nextVersion, type FileVersion, parseVersionNames } from "#reading/notes/versions";
+import {
+  isIntact,
+  nextVersion,
+  type FileVersion,
+  parseVersionNames,
+  sourceFolderFileName,
+} from "#reading/notes/versions";
 import { expiredVersions, type RetentionPolicy } from "./retention";
 import type { PersonalStore } from "../../library/personal-store";
 import { writeWhole } from "../../platform/group-gate";
@@ -135,9 +141,6 @@ export class VersionStore {
       await this.#store.remove(vscode.Uri.joinPath(folder, name));
   }
 }
-
-/** The file that records the URI of the notes folder that a tree of versions belongs to. */
-const sourceFolderFileName = "folder.txt";
 
 /** Reads the retention policy. The setting is machine-scoped, so an untrusted workspace cannot change it. */
 function policyFor(file: vscode.Uri): RetentionPolicy {

@@ -6,6 +6,7 @@ import type { Conflict, ImportPlan } from "#reading/importer/season/plan";
 import { storedChanges } from "#reading/importer/season/private-details";
 import type { ImportSource } from "#reading/importer/season/source";
 import { correctionsFileName, pageFileName } from "#reading/importer/session-files";
+import { recordFile } from "#reading/season/private-record";
 import { applyChanges } from "../../library/session-file";
 import { isInGroupFolder, passGate } from "../../platform/group-gate";
 import { readCurrentText } from "./workspace-files";
@@ -42,16 +43,17 @@ export async function askToResolveConflicts(conflicts: readonly Conflict[]): Pro
 
 /**
  * Writes a season's `whole` texts over the files that were read as `onDisk`. Returns the number of files written, not
- * counting an import's records. `known` is text that has passed the gate already.
+ * counting an import's records. `known` is the text of an import, which has passed the gate already.
  */
 export async function writeSeasonFiles(
   folder: vscode.Uri,
   onDisk: FileTexts,
   whole: FileTexts,
-  known = "",
+  known?: string,
 ): Promise<number> {
-  const { texts, notice } = storedChanges(onDisk, whole);
-  const isRecord = (name: string): boolean => name.endsWith(correctionsFileName) || name.endsWith(pageFileName);
+  const { texts, notice } = storedChanges(onDisk, whole, { isImport: known !== undefined });
+  const isRecord = (name: string): boolean =>
+    [correctionsFileName, pageFileName, recordFile].some((each) => name.endsWith(each));
   // Minutes may have been saved since the file was read, for example while the user was resolving conflicts.
   const replacing = (name: string, text: string) => (current: string) => {
     if (isRecord(name) || [onDisk.get(name) ?? "", text].map(withLineFeeds).includes(withLineFeeds(current)))

@@ -3,6 +3,7 @@ import * as vscode from "vscode";
 import { isImagePath, pathInSeason } from "#reading/model/destination";
 import { findNamedFile } from "#reading/model/file-names";
 import { guideName } from "#reading/path/guide";
+import { linkedFilesFolder } from "#reading/publishing/audience";
 import type { readerHostContract } from "#programs/wire/reader";
 import type { RpcHandlers } from "#programs/wire/rpc";
 import { openExported } from "../../platform/open-external";
@@ -33,8 +34,8 @@ export function localFileHandlers(
     const owner = guide === undefined ? entry() : isBorrowed && (await library.session(guide));
     if (!owner || pathInSeason(path) !== path) throw missing;
     const folder = vscode.Uri.parse(owner.folder, true);
-    const exact = vscode.Uri.joinPath(folder, path);
-    if (await exists(exact)) return exact;
+    for (const exact of [vscode.Uri.joinPath(folder, path), vscode.Uri.joinPath(folder, linkedFilesFolder, path)])
+      if (await exists(exact)) return exact;
     const found = owner.origin === "workspace" ? findNamedFile(path, await pathsUnder(folder)) : undefined;
     if (found === undefined) throw missing;
     return vscode.Uri.joinPath(folder, found);

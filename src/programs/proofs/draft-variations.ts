@@ -4,10 +4,16 @@ import { joinList } from "#base/text";
 import { historyEvents } from "#simulator/kernel/client-history";
 import { networkModel } from "#simulator/kernel/network";
 import { faultKindOf, mayCrash, zeroFaultBudget } from "#simulator/kernel/world";
-import { modelCheckingSetup, runFromPath, withoutProperties } from "#simulator/lab-kit/checks/ablation";
+import {
+  modelCheckingSetup,
+  runFromPath,
+  type SafetyResult,
+  withoutProperties,
+} from "#simulator/lab-kit/checks/ablation";
 import type { RunSetup } from "#simulator/kernel/model";
 import type { Lab } from "#simulator/lab-kit/lab";
-import { noErrorsPropertyId } from "#simulator/lab-kit/user-lab";
+import { isSourceError } from "#simulator/lab-kit/source-error";
+import { noErrorsPropertyId, type UserLab } from "#simulator/lab-kit/user-lab";
 import type { DraftedLabProgress, Variation, VariedSearch } from "#reading/model/drafted-lab-report";
 import { promiseOf, search } from "./draft-search";
 import { type PlayedRun, playScenario, tell, tellInLine } from "./played-draft";
@@ -32,7 +38,13 @@ function* outcomeOf(
 ): Generator<DraftedLabProgress, PlayedRun | "holds" | "undecided", void> {
   const promise = promiseOf(lab)?.id ?? "";
   const searched = withoutProperties(lab, ({ id }) => id !== promise && id !== noErrorsPropertyId);
-  const result = yield* search(searched, setup, stage, promise);
+  let result: SafetyResult | undefined;
+  try {
+    result = yield* search(searched, setup, stage, promise);
+  } catch (thrown) {
+    // The code need not cope with runs that the draft rules out.
+    if (!isSourceError(thrown)) throw thrown;
+  }
   const violation = result?.violations.find(({ property }) => property === promise);
   if (!violation) return result?.complete && result.violations.length === 0 ? "holds" : "undecided";
   const run = runFromPath(lab, setup, violation.path);
@@ -104,11 +116,14 @@ function plansFor(lab: Lab): readonly Plan[] {
 }
 
 /** The draft's code may throw in these searches, which is no fault of the draft's. */
-export function* searchVariations(lab: Lab): Generator<DraftedLabProgress, readonly VariedSearch[], void> {
+export function* searchVariations(lab: UserLab): Generator<DraftedLabProgress, readonly VariedSearch[], void> {
   const searches: VariedSearch[] = [];
   for (const { variation, condition, isCovered, change } of plansFor(lab)) {
     if (isCovered) continue;
-    const outcome = yield* outcomeOf(changed(lab, change), modelCheckingSetup(lab), variation);
+    const earlierError = lab.thrown();
+    const searched = yield* outcomeOf(changed(lab, change), modelCheckingSetup(lab), variation);
+    // An invariant that throws counts as violated.
+    const outcome = lab.thrown() === earlierError ? searched : "undecided";
     const hasFailed = typeof outcome === "object";
     searches.push({
       variation,

@@ -12,10 +12,17 @@ interface Design {
   readonly stores?: string;
   /** A statement that S runs on each version. */
   readonly guard?: string;
+  /** Whether the invariant accepts the version `each.output`. */
+  readonly accepts?: string;
 }
 
 /** Ann sends S two versions. Once two have arrived, S must report the second. */
-const versions = ({ model, stores = "!here.rules.newest || version > server.version", guard = "" }: Design) =>
+const versions = ({
+  model,
+  stores = "!here.rules.newest || version > server.version",
+  guard = "",
+  accepts = "each.output === 2",
+}: Design) =>
   labFrom({
     "own.lab.ts": `import { cue, protocol } from "./lab-kit";
 export default protocol({
@@ -41,7 +48,7 @@ export default protocol({
     },
   },
   invariants: {
-    latest: { title: "S has the latest", history: (events) => events.every((each) => each.type === "call" || each.output === 2) },
+    latest: { title: "S has the latest", history: (events) => events.every((each) => each.type === "call" || ${accepts}) },
   },
   scenarios: { save: { title: "Ann saves", script: [cue.request("Ann", { type: "save" })] } },
 });`,
@@ -74,6 +81,10 @@ it.each<[string, Design]>([
   [
     "undecided: messages are reordered",
     { model: `channels: "fifo"`, guard: `if (version < server.version) throw new Error("late");` },
+  ],
+  [
+    "undecided: messages are reordered",
+    { model: `channels: "fifo"`, stores: "true", accepts: "[, , { ok: true }][each.output].ok" },
   ],
 ])("finds that a design %s", (verdict, design) => expect(verdictsOn(design)).toContain(verdict));
 

@@ -17,7 +17,7 @@ export const invariants: Definition<BackupTypes>["invariants"] = {
     },
   },
   single: {
-    title: "No split brain: at most one server goes live",
+    title: "Single takeover: the two servers never both carry on alone",
     exercised: ({ design }) => design !== "replica",
     holds: (nodes) => nodes.filter(({ role }) => role === "alone").length < 2,
     violated: () => ({

@@ -14,7 +14,14 @@ import { replayRun } from "#simulator/lab-kit/runs/replay";
 import type { SavedRun } from "#simulator/lab-kit/runs/run";
 import { ScriptRunner } from "#simulator/lab-kit/runs/script-runner";
 import { type Stall, stallAfterTakeover, stallOf } from "#simulator/lab-kit/story/stall";
-import { openScenario, setupFor, type SetupOverrides, withParameters } from "#simulator/lab-kit/settings";
+import {
+  openScenario,
+  setupFor,
+  type SetupOverrides,
+  switchableRules,
+  withParameters,
+} from "#simulator/lab-kit/settings";
+import { pairOf } from "#simulator/lab-kit/story/pair";
 import { conclusionAt } from "#simulator/lab-kit/story/conclusion";
 import { accountText, describeState } from "#simulator/lab-kit/story/describe-state";
 import { UsageError } from "./arguments";
@@ -70,8 +77,33 @@ function playTurn(start: Turn, { injections, steps }: Steering, notices: readonl
 
 const firstStepOf = ({ injections }: Steering): number => Math.min(...injections.map(({ afterStep }) => afterStep));
 
-/** If the run ends before a move's step, the move is made at the end. */
+const unsteered: Steering = { injections: [], steps: undefined };
+
+/** Returns the failing run that the pane shows when one more rule is switched off in a scenario, if there is one. */
+function switchedRun(lab: Lab, scenario: Scenario, overrides: SetupOverrides): TurnStart | undefined {
+  const { off = [] } = overrides;
+  const [rule, another] = switchableRules(lab).filter(({ id }) => off.includes(id) && !scenario.off.includes(id));
+  if (!rule || another) return undefined;
+  const shown = playAsWritten(lab, scenario, { ...overrides, off: off.filter((id) => id !== rule.id) }, unsteered);
+  const { broken, harm } = pairOf({ ...shown, to: shown.run.length }, rule) ?? {};
+  if (!broken || harm?.property === undefined) return undefined;
+  return { lab, scenario, setup: broken.setup, run: broken.run.fork(broken.to), cursor: broken.to };
+}
+
+/**
+ * If the run ends before a move's step, the move is made at the end. A run without a rule goes on as it does in the
+ * pane, if the scenario alone stops short of the failure.
+ */
 export function playScenario(lab: Lab, scenario: Scenario, overrides: SetupOverrides, steering: Steering): PlayedRun {
+  const played = playAsWritten(lab, scenario, overrides, steering);
+  const isSteered = steering.injections.length > 0 || steering.steps !== undefined;
+  if (isSteered && played.notices.length === 0) return played;
+  const whole = isSteered ? playAsWritten(lab, scenario, overrides, unsteered) : played;
+  const switched = whole.run.violations().length === 0 ? switchedRun(lab, scenario, overrides) : undefined;
+  return switched ? playRecorded(switched, steering, []) : played;
+}
+
+function playAsWritten(lab: Lab, scenario: Scenario, overrides: SetupOverrides, steering: Steering): PlayedRun {
   const setup = setupFor(lab, scenario, overrides);
   const run = openScenario(lab, scenario, withParameters(lab, setup, overrides.parameters));
   const script = new ScriptRunner(scenario);
@@ -88,11 +120,20 @@ export function playScenario(lab: Lab, scenario: Scenario, overrides: SetupOverr
 /** Replays a saved run. A move replaces the rest of it, and a greater length continues it as free play. */
 export function playSaved(lab: Lab, saved: SavedRun, steering: Steering): PlayedRun {
   const { scenario, setup, recording: run, changes: notices } = replayRun(lab, saved);
+  return playRecorded({ lab, scenario, setup, run }, steering, notices, saved.turn);
+}
+
+function playRecorded(
+  { lab, scenario, setup, run }: Omit<TurnStart, "cursor">,
+  steering: Steering,
+  notices: readonly string[],
+  turn?: SavedRun["turn"],
+): PlayedRun {
   const isSteered = steering.injections.length > 0;
   const length = isSteered ? firstStepOf(steering) : (steering.steps ?? run.length);
   const position = { lab, scenario, setup, run, cursor: Math.min(length, run.length) };
   const rest = isSteered ? steering : { ...steering, steps: length };
-  if (saved.turn && saved.turn.from <= length) return playTurn(restoreTurn(position, saved.turn), rest, notices);
+  if (turn && turn.from <= length) return playTurn(restoreTurn(position, turn), rest, notices);
   if (isSteered || length > run.length) return playTurn(takeOver(position), rest, notices);
   return { ...position, run: run.fork(length), notices, atStepLimit: length < run.length, stall: undefined };
 }

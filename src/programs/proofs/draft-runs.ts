@@ -2,12 +2,11 @@
 // reach any state in free play.
 import { joinList } from "#base/text";
 import { canonicalJson } from "#simulator/kernel/canonical";
-import { keyedRandom, randomPurpose, uniformIndex } from "#simulator/kernel/random";
 import type { Recording } from "#simulator/kernel/recording";
 import { chooseByCue, simulate } from "#simulator/kernel/step-choosers";
-import { actionTime } from "#simulator/kernel/timing";
 import { type FaultKind, faultKindOf, mayCrash } from "#simulator/kernel/world";
-import { modelCheckingSetup, runFromPath } from "#simulator/lab-kit/checks/ablation";
+import { modelCheckingSetup } from "#simulator/lab-kit/checks/ablation";
+import { randomWalk } from "#simulator/lab-kit/checks/random-walk";
 import { smokeTest } from "#simulator/lab-kit/checks/smoke-test";
 import { faultParameters } from "#simulator/lab-kit/fault-parameters";
 import type { Lab, Scenario } from "#simulator/lab-kit/lab";
@@ -20,7 +19,6 @@ import { type PlayedRun, playScenario, tell, tellInLine } from "./played-draft";
 
 /** Random runs end with whichever comes first: this many runs, or this many states that had not been drawn. */
 const effort = { withEveryRule: { runs: 24, states: 200 }, withoutEachRule: { runs: 3, states: 30 } };
-const randomStepsMax = 60;
 
 /** If the search found the draft `isSafe`, no random run with every rule on may contradict it. */
 export function* checkRuns(
@@ -112,14 +110,8 @@ function* everyRun(lab: Lab, given: readonly PlayedRun[], drawn: ReadonlySet<str
     const setup = { ...modelCheckingSetup(lab), off };
     const { runs, states } = off.length === 0 ? effort.withEveryRule : effort.withoutEachRule;
     const enough = drawn.size + states;
-    for (let seed = 1; seed <= runs && drawn.size < enough; seed++) {
-      const anyStep = ({ model, last, length, schedule }: Recording) => {
-        const actions = model.enabled(last);
-        const action = actions[uniformIndex(keyedRandom(seed, randomPurpose.which, length), actions.length)];
-        return action && { action, at: Math.max(actionTime(schedule, action), schedule.now) };
-      };
-      yield { lab, setup, run: simulate(runFromPath(lab, setup, []), anyStep, randomStepsMax) };
-    }
+    for (let seed = 1; seed <= runs && drawn.size < enough; seed++)
+      yield { lab, setup, run: randomWalk(lab, setup, seed) };
   }
 }
 

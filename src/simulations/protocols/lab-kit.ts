@@ -30,6 +30,7 @@ export {
   listPhrase,
   ln,
   majority,
+  memoize,
   messageDelays,
   messagesSent,
   nodeList,

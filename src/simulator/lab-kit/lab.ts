@@ -328,6 +328,7 @@ export interface Lab<S = unknown, M = unknown, I = unknown> extends LabMetadata 
   /** The act “Invent it”, if the simulation offers it. `invent/design.ts` resolves its ids. */
   readonly invention?: LabInvention;
   readonly measures: readonly Measure<S, M, I>[];
+  readonly messageTypes: readonly string[];
   readonly presenter: Presenter<S, M, I>;
   /** Returns a step's summary. If undefined, the step's narration and first explanation are shown instead. */
   summarizeStep?(

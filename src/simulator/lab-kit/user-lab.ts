@@ -22,6 +22,11 @@ export interface Sandbox {
 export interface UserCodeObservations {
   readClock?: true;
   goalError?: SourceError;
+  hasResponded?: true;
+  /** The number of handler calls that have changed a node's state. */
+  changes?: number;
+  /** The paths of the predicates that have been called, such as “invariants.mutex.holds”. */
+  readonly evaluated?: Set<string>;
   /** For each response, an error whose stack locates the call of `here.respond`. Absent for built-in simulations. */
   readonly responseSites?: WeakMap<ClientEvent, Error>;
   readonly sandbox?: Sandbox | undefined;
@@ -33,10 +38,20 @@ export interface UserLab extends Lab {
   /** Returns the first exception that any of the file's functions has thrown so far. */
   thrown(): SourceError | undefined;
   /**
-   * Returns the error with which the simulation was stopped for good, because it hung or ran out of memory. Its later
-   * results are meaningless.
+   * Returns the error with which the simulation was stopped for good, because it hung, ran out of memory, kept
+   * state outside its nodes or has an invariant that judges nothing. Its later results are meaningless.
    */
   halted(): SourceError | undefined;
+  /** Returns the first mistake so far that rules out a check, although the simulation can still be played. */
+  defect(): SourceError | undefined;
+  /** Returns an error at the line of a function in the definition, which `name` gives as a path. */
+  errorIn(name: string, reason: string): SourceError;
+  /** Returns whether an invariant's `holds` has been called so far. */
+  hasEvaluated(invariant: string): boolean;
+  /** Returns whether a handler has called `here.respond` so far. */
+  hasResponded(): boolean;
+  /** Returns the number of handler calls so far that have changed a node's state. */
+  changeCount(): number;
   /** Returns the first harmless mistake that its pictures have had so far. */
   warning(): string | undefined;
   /** Returns the first exception that a `reachable` or `eventually` goal has thrown so far. */

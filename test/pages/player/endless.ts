@@ -60,6 +60,7 @@ function sentSoFar({ events }: Recording<unknown, unknown, unknown>): (length: n
 
 export const endlessLab = (steps: number): Lab => ({
   id: "endless",
+  messageTypes: [],
   title: "Endless",
   paper: "no paper",
   session: "s1",

@@ -15,6 +15,8 @@ const folder = join(root, "labs");
 mkdirSync(folder);
 const commit = template("two-phase-commit");
 const counted = "const yes = [...state.yes, from].sort();";
+/** The compiler allows this name only in a file that declares it somewhere. */
+const namesProcess = "const same = (process) => process;";
 afterAll(() => rmSync(root, { recursive: true }));
 
 function call(...args: readonly string[]) {
@@ -82,14 +84,11 @@ it("writes the picture of a step, and leaves the file alone if the step or the p
   expect(svg()).toBe(written);
 });
 
-it("warns about an invalid picture without changing the exit code", () => {
+it("warns about an invalid picture in a run, and refuses to check it", () => {
   write("warned.lab.ts", commit.replace('"empty"', '"blank"'));
-  const warned = {
-    code: 0,
-    err: expect.stringMatching(/^warning: In “C outcome”, “state” must be one of .*\n$/),
-  };
-  expect(call("run", "warned.lab.ts")).toMatchObject(warned);
-  expect(call("check", "warned.lab.ts")).toMatchObject(warned);
+  const reason = "warned.lab.ts:\\d+: picture: In “C outcome”, “state” must be one of .*\n$";
+  expect(call("run", "warned.lab.ts")).toMatchObject({ code: 0, err: expect.stringMatching(`^warning: ${reason}`) });
+  expect(call("check", "warned.lab.ts")).toMatchObject({ code: 2, err: expect.stringMatching(`^${reason}`) });
 });
 
 it("grades a folder with one line per file, and stops a file that hangs", () => {
@@ -122,7 +121,7 @@ it("names a file with a syntax error by the path that the user gave", () => {
 
 it("denies a file in labs write access to the file system, and stops it if it hangs", () => {
   const path = "a.lab.ts";
-  write(path, 'process.getBuiltinModule("node:fs").writeFileSync("x", "");\nexport default 1;');
+  write(path, `${namesProcess} process.getBuiltinModule("node:fs").writeFileSync("x", "");\nexport default 1;`);
   expect(call("run", path)).toEqual({ code: 2, out: "", err: expect.stringMatching(/a\.lab\.ts:1: Access to this/) });
   write(path, `"${"a".repeat(50)}b".match("^(a+)+$");`);
   expect(call("run", path)).toEqual({ code: 2, out: "", err: expect.stringContaining("still running after 5 s") });
@@ -131,9 +130,12 @@ it("denies a file in labs write access to the file system, and stops it if it ha
 it("runs a guide's simulation in the sandbox, in every thread", () => {
   mkdirSync(join(folder, "guide"));
   write("guide/guide.md", "");
-  write("guide/a.lab.ts", "process.exit(0);");
+  write("guide/a.lab.ts", `${namesProcess} process.exit(0);`);
   expect(call("check", "guide/a.lab.ts")).toMatchObject({ code: 2, err: expect.stringContaining("is not defined") });
-  write("guide/a.lab.ts", `if ("process" in globalThis) throw new Error("Not sandboxed");\n${commit}`);
+  write(
+    "guide/a.lab.ts",
+    `${namesProcess} if (typeof process !== "undefined") throw new Error("Not sandboxed");\n${commit}`,
+  );
   expect(call("hunt", "guide/a.lab.ts", "--seeds", "1..4", "--workers", "2")).toMatchObject({ code: 0 });
 });
 

@@ -233,7 +233,7 @@ it.each<[string, RegExp, ...Edit[]]>([
   ],
   [
     "passes the rules to its invariant in a variable",
-    /although no client gets a wrong answer/,
+    /“isBroken” changes while the simulation runs.*ts:21/,
     ["const clients =", "let isBroken = false;\nconst clients ="],
     [
       "onStart: (_, here) => {",
@@ -243,14 +243,14 @@ it.each<[string, RegExp, ...Edit[]]>([
   ],
   [
     "changes its behaviour once it has been drawn",
-    /behaves differently each time/,
+    /“isDrawn” changes while the simulation runs/,
     ["const clients =", "let isDrawn = false;\nconst clients ="],
     [drawing, `${drawing} isDrawn = true;`],
     [`here.setTimer("silence", 2000)`, `here.setTimer("silence", isDrawn ? 2001 : 2000)`],
   ],
   [
     "becomes unsafe off its scripts once it has been drawn",
-    /fails with every rule on, although the search found/,
+    /“isDrawn” changes while the simulation runs/,
     ["const clients =", "let isDrawn = false;\nconst clients ="],
     [drawing, `${drawing} isDrawn = true;`],
     [`here.respond(result);`, `here.respond(isDrawn && result === "sold out" ? "booked" : result);`],
@@ -300,12 +300,12 @@ it.each<[string, RegExp, ...Edit[]]>([
   ],
   [
     "cannot draw a state off its scripts",
-    /With every rule on, the code throws: no slot/,
+    /With every rule on, the code throws: picture: no slot/,
     throwsIf(`stateOf("S1").owner === "Bob"`),
   ],
   [
     "cannot draw a state without a rule",
-    /Without the rule “waitForBackup”, the code throws: no slot/,
+    /Without the rule “waitForBackup”, the code throws: picture: no slot/,
     throwsIf(`stateOf("Ann").told === "booked" && stateOf("S2").owner === null`),
   ],
   [

@@ -10,7 +10,7 @@ import { labFrom } from "#test/support/own-lab";
 
 /** Returns the source of a one-node counter, with `handler` on line 4. */
 const counting = (handler: string, more = ""): string => `import { protocol } from "./lab-kit";
-let calls = 0;
+
 const onRequest = (state, request, here) => {
   ${handler}
 };
@@ -24,23 +24,21 @@ const labWith = (handler: string, more?: string) => labFrom({ "count.lab.ts": co
 describe("a handler", () => {
   it.each([
     ["while (true) {}", "The loop on line 4 does not end"],
-    ["for (let i = 0; ; i++) calls = i;", "The loop on line 4 does not end"],
-    ["for (let i = 0; i >= 0; i += 0) { calls = i; }", "The loop on line 4 does not end"],
+    ["for (let i = 0, last; ; i++) last = i;", "The loop on line 4 does not end"],
+    ["for (let i = 0; i >= 0; i += 0) { state.n; }", "The loop on line 4 does not end"],
     ["const all = [1]; for (const one of all) { all.push(one); }", "The loop on line 4 does not end"],
-    ["do calls++; while (calls);", "The loop on line 4 does not end"],
+    ["let calls = 0; do calls++; while (calls);", "The loop on line 4 does not end"],
     ["const all = [1]; for (const one of all) all.push(one);", "The loop on line 4 does not end"],
     ["const f = (): number => 1 + f(); f();", "call stack overflowed"],
     ["const fib = (n: number): number => (n < 2 ? n : fib(n - 1) + fib(n - 2)); fib(60);", "recursing too much"],
     ["function count(n) { return n === 0 ? 0 : count(n - 1) + count(n - 1); } count(60);", "recursing too much"],
-    ["state.n = 1; return state;", "must not be mutated"],
-    ["state.list.push(1);", "must not be mutated"],
     ["return { ...state, n: Math.random() };", "Use here.choose"],
     ["return { ...state, n: Date.now() };", "Use here.now"],
     ["return { ...state, n: +new Date() };", "Use here.now"],
     ['new RegExp("a").test("a");', "as /…/"],
     ['here.send("B", { type: "x" });', "no node “B”"],
     ['here.send("A", { type: "x" });', "onMessage has no handler for “x”"],
-    ["return here.nothing.at(1);", "undefined"],
+    ["return state.list[0].at(1);", "undefined"],
   ])("that runs `%s` is reported with its line by the smoke test, and found by the checker", (handler, why) => {
     const lab = labWith(handler);
     expect(smokeTest(lab)).toMatchObject({
@@ -51,6 +49,12 @@ describe("a handler", () => {
     let step = search.next();
     while (!step.done) step = search.next();
     expect(step.value.violations).toMatchObject([{ property: noErrorsPropertyId, path: { length: 1 } }]);
+  });
+
+  it.each(["state.n = 1; return state;", "state.list.push(1);"])("that runs `%s` is not searched", (handler) => {
+    const lab = labWith(handler);
+    const search = searchSafety(lab, { setup: modelCheckingSetup(lab), bounds: defaultSearchBounds });
+    expect(() => [...search]).toThrow(/^count.lab.ts:4: .*must not be mutated/);
   });
 
   it("is named in the error when it returns a value that is not data", () => {
@@ -81,7 +85,9 @@ describe("a presentation function or invariant", () => {
   });
 
   it("counts as a violation when it is an invariant that throws", () => {
-    const broken = labFrom({ "count.lab.ts": counting("return { n: state.n + 1 };").replace("a.n < 9", "a.no.n < 9") });
+    const broken = labFrom({
+      "count.lab.ts": counting("return { n: state.n + 1 };").replace("a.n < 9", "a.list[0].n < 9"),
+    });
     const setup = modelCheckingSetup(broken);
     const model = broken.build(setup);
     expect(model.properties.find(({ id }) => id === "small")?.holds(model.init)).toBe(false);
@@ -115,10 +121,6 @@ describe("UserCodeGuard", () => {
 });
 
 describe("a simulation file", () => {
-  it("is rejected as non-deterministic if it keeps state outside its nodes", () => {
-    expect(() => smokeTest(labWith("calls++; return { ...state, n: calls };"))).toThrow("is not deterministic");
-  });
-
   it.each([
     ["export const a = 1;", "exports no simulation"],
     [

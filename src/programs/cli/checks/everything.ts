@@ -48,7 +48,7 @@ export async function checkEverything(
 
 function reportCoverage(
   lab: Lab,
-  { smallest: { undecided }, seconds }: PlainCheckResult,
+  { smallest: { undecided, complete }, seconds }: PlainCheckResult,
   covered: Coverage,
   smallest: CheckReport,
   { print }: CheckEnvironment,
@@ -60,7 +60,8 @@ function reportCoverage(
   print(`${upperFirst(summary)}. Other settings and longer runs were not checked.`);
   const { verdict } = smallest.json;
   // An inconclusive check must not end on a line that reads as a pass.
-  const reason = undecided ? `times too coarse for ${undecided.join(", ")}` : "the first search reached its limit";
+  const obstacle = complete ? "the first search checked no invariant" : "the first search reached its limit";
+  const reason = undecided ? `times too coarse for ${undecided.join(", ")}` : obstacle;
   if (smallest.code === 2) print(`undecided: ${reason}`);
   return { ...smallest, json: { ...smallest.json, ...(verdict && { verdict: `${verdict}; ${summary}` }), covered } };
 }

@@ -1,16 +1,19 @@
 // Checks the invariants in every state of one configuration.
+import { runToEnd } from "#base/generators";
 import type { SearchBounds } from "#simulator/checker/search/bounds";
 import { anyProperty } from "#simulator/checker/search/exploration";
 import { formatPathLength } from "#simulator/checker/search/replay-path";
+import { deepEqual } from "#simulator/kernel/canonical";
 import type { RunSetup } from "#simulator/kernel/model";
 import { phraseToText } from "#simulator/kernel/phrase";
 import type { Recording } from "#simulator/kernel/recording";
-import { runFromPath, type SafetyResult } from "#simulator/lab-kit/checks/ablation";
+import { modelCheckingSetup, runFromPath, type SafetyResult } from "#simulator/lab-kit/checks/ablation";
 import type { CheckPlan } from "#simulator/lab-kit/checks/check-plan";
 import { explainViolation } from "#simulator/lab-kit/story/explain-violation";
 import type { Lab, ProtocolRule, Scenario } from "#simulator/lab-kit/lab";
 import { gradeExercise, describeGrade } from "#simulator/lab-kit/checks/grade";
-import { isUserLab } from "#simulator/lab-kit/user-lab";
+import { confirmPass } from "#simulator/lab-kit/checks/confirm-pass";
+import { isUserLab, noErrorsPropertyId } from "#simulator/lab-kit/user-lab";
 import { safetyScope } from "#simulator/lab-kit/checks/search-scope";
 import { describeEnding, endingOf, untilObserved } from "#simulator/lab-kit/story/ending";
 import { wrapWithHangingIndent } from "../hanging-indent";
@@ -19,6 +22,8 @@ import { formatSearchSummary } from "../timed-search";
 import { formatFinalStates } from "./final-states";
 import { describeNeedlessFaults } from "./needless-faults";
 import { type CheckEnvironment, type CheckExample, type CheckReport, formatScope, type Timed } from "./report";
+
+const nothingChecked = "no invariant was checked in this configuration";
 
 /**
  * Runs a safety check and prints its report. The search stops at the first violation: of the property that the plan's
@@ -31,6 +36,7 @@ export async function checkSafety(
   environment: CheckEnvironment,
 ): Promise<CheckReport> {
   const searched = await environment.safety({ setup: plan.setup, bounds, until: plan.rule?.protects ?? anyProperty });
+  if (searched[0].violations.length === 0) runToEnd(confirmPass(lab, plan.setup, searched[0]));
   const report = await reportSafety(lab, plan, searched, bounds, environment);
   if (report.code === 1 || !lab.liveness) return report;
   const reminder = "goals were not checked: add --progress";
@@ -63,10 +69,17 @@ export async function reportSafety(
     const title = `Violated: ${run.model.properties.find(({ id }) => id === property)?.title ?? property}`;
     counterexamples.push({ property, path, setup, run, title, caption });
   }
-  const grade = isUserLab(lab) ? gradeExercise(lab, setup, result) : undefined;
+  const graded = isUserLab(lab) ? gradeExercise(lab, setup, result) : undefined;
+  // The author promises the goals only in the smallest configuration. Any other may exclude what a goal needs.
+  const isOwnSetup = deepEqual(setup, modelCheckingSetup(lab));
+  const grade = graded?.kind === "too careful" && !isOwnSetup ? undefined : graded;
+  // A goal that gets a verdict has been checked.
+  const unexercised = searched.unexercised.filter(
+    ({ property }) => grade?.kind !== "too careful" || property !== grade.property.id,
+  );
   const lines = [
     `${lab.title}: ${formatSearchSummary(result, seconds)}`,
-    ...formatScope(lab, searched),
+    ...formatScope(lab, { ...searched, unexercised }),
     // Counterexamples come last, so that a definite failure is what the report ends with.
     ...undecided.map((property) => `undecided: times too coarse for ${property}`),
     ...counterexamples.flatMap(({ property, path, run, caption }) => [
@@ -77,18 +90,15 @@ export async function reportSafety(
       ...(property === blamed?.protects ? formatHarm(lab, setup, run) : []),
     ]),
   ];
-  const hasUnchecked = lab
+  const invariants = lab
     .build(setup)
-    .properties.some(
-      ({ id, kind }) => kind === "always" && searched.unexercised.some(({ property }) => property === id),
-    );
+    .properties.filter(({ id, kind }) => kind === "always" && id !== noErrorsPropertyId);
+  const unchecked = invariants.filter(({ id }) => unexercised.some(({ property }) => property === id));
+  const isVacuous = isUserLab(lab) && unchecked.length > 0 && unchecked.length === invariants.length;
+  const pass = `every ${unchecked.length > 0 ? "other " : ""}invariant holds in every state of this configuration`;
+  const conclusion = isVacuous ? nothingChecked : complete ? pass : "no violation so far";
+  if (counterexamples.length + undecided.length === 0) lines.push(conclusion);
   if (grade?.kind === "too careful") lines.push(describeGrade(grade));
-  else if (counterexamples.length + undecided.length === 0)
-    lines.push(
-      complete
-        ? `every ${hasUnchecked ? "other " : ""}invariant holds in every state of this configuration`
-        : "no violation so far",
-    );
   for (const line of lines) print(line);
   const violations = result.violations.map(({ property, path }) => ({
     rule: blamed?.id ?? null,
@@ -96,7 +106,7 @@ export async function reportSafety(
     length: path.length,
   }));
   return {
-    code: counterexamples.length > 0 || grade?.kind === "too careful" ? 1 : complete ? 0 : 2,
+    code: counterexamples.length > 0 || grade?.kind === "too careful" ? 1 : complete && !isVacuous ? 0 : 2,
     json: {
       setup,
       states,
@@ -105,7 +115,7 @@ export async function reportSafety(
       seconds,
       violations,
       ...(undecided.length > 0 && { undecided }),
-      ...(grade && { verdict: describeGrade(grade) }),
+      ...(graded && { verdict: !grade || (isVacuous && grade.kind === "correct") ? conclusion : describeGrade(grade) }),
       searched,
     },
     ...(counterexamples[0] && { example: counterexamples[0] }),

@@ -16,8 +16,9 @@ export async function runFileTool(path: string, call: FileToolCall): Promise<num
   try {
     // A search that switches off a rule would pass over an error in the file, and report that nothing breaks.
     const thrown = findUserLab(path)?.thrown();
-    const warning = thrown ? `warning: ${toolErrorMessage(withUserPath(path, thrown))}\n` : "";
     const answer = await callTool(path, call);
+    const error = findUserLab(path)?.defect() ?? thrown;
+    const warning = error ? `warning: ${toolErrorMessage(withUserPath(path, error))}\n` : "";
     const ignored = findUserLab(path)?.warning();
     console.log(warning + (ignored ? `warning: ${ignored}\n` : "") + answer);
     return 0;

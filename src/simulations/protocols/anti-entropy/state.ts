@@ -3,6 +3,7 @@ import {
   cloudRegions,
   type Context as KitContext,
   type NodeId,
+  oncePerRun,
   regionalLatency,
   type Run,
   type Step,
@@ -204,22 +205,17 @@ export const isNewerEntry = (one: Entry, other: Entry | undefined, { nodes }: Pi
 /** The part of the setup that decides which of two versions wins. */
 export type Ordering = Pick<Config, "nodes"> & { readonly rules: Pick<Config["rules"], "alike"> };
 
-/** Caches each run's topology, which every session needs, keyed by the run's list of replicas. */
-const peersByRun = new WeakMap<readonly NodeId[], ReadonlyMap<NodeId, readonly NodeId[]>>();
+/** Cached because every session needs the topology. */
+const peersByNode = oncePerRun(({ nodes, settings }: Config): ReadonlyMap<NodeId, readonly NodeId[]> => {
+  const arms = peerLists(
+    settings.topology,
+    nodes.map((name) => cloudRegions.findIndex((region) => region.name === regionOf(name))),
+    1,
+  );
+  return new Map(nodes.map((name, index) => [name, (arms[index] ?? []).map((peer) => nodes[peer] ?? "")]));
+});
 
-export function peersOf(self: NodeId, { nodes, settings }: Config): readonly NodeId[] {
-  let peers = peersByRun.get(nodes);
-  if (!peers) {
-    const arms = peerLists(
-      settings.topology,
-      nodes.map((name) => cloudRegions.findIndex((region) => region.name === regionOf(name))),
-      1,
-    );
-    peers = new Map(nodes.map((name, index) => [name, (arms[index] ?? []).map((peer) => nodes[peer] ?? "")]));
-    peersByRun.set(nodes, peers);
-  }
-  return peers.get(self) ?? [];
-}
+export const peersOf = (self: NodeId, config: Config): readonly NodeId[] => peersByNode(config).get(self) ?? [];
 
 /** Lists each link once, unless the network is a full mesh. */
 export const linksOf = (config: Config): readonly (readonly [NodeId, NodeId])[] | undefined =>

@@ -1,6 +1,6 @@
 // The photos of the guide's story, as real pixels: the moon over a harbour, and the strangers' photos around it. Each
 // has one byte for each pixel, so the cipher, the XOR and the erasure code can be applied to it as it is.
-import { clamp, type Pixels } from "../lab-kit";
+import { clamp, memoize, type Pixels } from "../lab-kit";
 import { xor } from "./reed-solomon";
 
 /** A photo fills 39,600 bytes, about the 40 KB of the paper's example. */
@@ -170,13 +170,7 @@ const strangers: readonly Scene[] = [
   landscape(tree, "red", "grass", 110),
 ];
 
-const exposed = new Map<Scene, Uint8Array>();
-
-function bytesOfScene(scene: Scene): Uint8Array {
-  const bytes = exposed.get(scene) ?? expose(scene, strangers.indexOf(scene));
-  exposed.set(scene, bytes);
-  return bytes;
-}
+const bytesOfScene = memoize((scene: Scene): Uint8Array => expose(scene, strangers.indexOf(scene)));
 
 export const moonPhoto = (): Uint8Array => bytesOfScene(moonScene);
 
@@ -194,18 +188,15 @@ export const withCipher = (bytes: Uint8Array, key: number): Uint8Array =>
 export const asPixels = (bytes: Uint8Array, subject?: string): Pixels => ({ width, height, bytes, palette, subject });
 
 const thumbnailStep = 4;
-const thumbnails = new WeakMap<Uint8Array, Pixels>();
 
 /** Views every fourth pixel of every fourth row. */
-export function asThumbnail(bytes: Uint8Array): Pixels {
+export const asThumbnail = memoize((bytes: Uint8Array): Pixels => {
   const size = { width: width / thumbnailStep, height: height / thumbnailStep };
   const sample = (_: unknown, at: number): number =>
     bytes[thumbnailStep * (Math.floor(at / size.width) * width + (at % size.width))] ?? 0;
-  const thumbnail = thumbnails.get(bytes) ?? {
+  return {
     ...size,
     palette,
     bytes: Uint8Array.from({ length: size.width * size.height }, sample),
   };
-  thumbnails.set(bytes, thumbnail);
-  return thumbnail;
-}
+});

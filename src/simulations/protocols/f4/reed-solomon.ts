@@ -1,6 +1,7 @@
 // A systematic Reed–Solomon code over GF(256), with the polynomial x⁸ + x⁴ + x³ + x² + 1. The generator is a
 // Vandermonde matrix normalised so that its top square is the identity, which matches Backblaze's JavaReedSolomon,
 // klauspost/reedsolomon and the Rust crate reed-solomon-erasure.
+import { memoize } from "../lab-kit";
 
 export interface ReedSolomonCode {
   readonly data: number;
@@ -28,23 +29,16 @@ const gfMultiply = (a: number, b: number): number =>
   a === 0 || b === 0 ? 0 : byteAt(power, byteAt(logarithm, a) + byteAt(logarithm, b));
 const inverse = (a: number): number => byteAt(power, 255 - byteAt(logarithm, a));
 
-const codeCache = new Map<string, ReedSolomonCode>();
-
 /** Returns the code for a stripe of at most 256 blocks. */
-export function reedSolomonCode(data: number, parity: number): ReedSolomonCode {
-  const key = `${data} ${parity}`;
-  const cached = codeCache.get(key);
-  if (cached) return cached;
+export const reedSolomonCode = memoize((data: number, parity: number): ReedSolomonCode => {
   const powers = Array.from({ length: data + parity }, (_, row) =>
     Uint8Array.from({ length: data }, (__, column) =>
       column === 0 ? 1 : row === 0 ? 0 : byteAt(power, (byteAt(logarithm, row) * column) % 255),
     ),
   );
   const upper = invertMatrix(powers.slice(0, data));
-  const code = { data, parity, rows: powers.map((row) => linearCombination(row, upper)) };
-  codeCache.set(key, code);
-  return code;
-}
+  return { data, parity, rows: powers.map((row) => linearCombination(row, upper)) };
+});
 
 /** Returns the linear combination of `rows` with the given coefficients. */
 function linearCombination(coefficients: Uint8Array, rows: readonly Uint8Array[]): Uint8Array {
@@ -118,13 +112,9 @@ export function xor(a: Uint8Array, b: Uint8Array): Uint8Array {
  * Lookup tables per code, indexed by group of four parity rows, data block and byte value. Each word packs the four
  * products.
  */
-const productTables = new WeakMap<ReedSolomonCode, readonly (readonly Int32Array[])[]>();
-
-function productsOf(code: ReedSolomonCode): readonly (readonly Int32Array[])[] {
-  const cached = productTables.get(code);
-  if (cached) return cached;
+const productsOf = memoize((code: ReedSolomonCode): readonly (readonly Int32Array[])[] => {
   const parity = code.rows.slice(code.data);
-  const productRows = Array.from({ length: Math.ceil(parity.length / 4) }, (_, four) =>
+  return Array.from({ length: Math.ceil(parity.length / 4) }, (_, four) =>
     Array.from({ length: code.data }, (__, column) =>
       Int32Array.from({ length: 256 }, (___, byte) =>
         parity
@@ -133,9 +123,7 @@ function productsOf(code: ReedSolomonCode): readonly (readonly Int32Array[])[] {
       ),
     ),
   );
-  productTables.set(code, productRows);
-  return productRows;
-}
+});
 
 /** The number of words processed at a time, small enough for the sums to stay in the CPU cache. */
 const wordsPerSlice = 1024;

@@ -96,7 +96,7 @@ export const dataBlocks = (volume: "A" | "B", { settings }: Pick<Config, "settin
   );
 
 /** Returns the data block that a block duplicates when parity is replaced by copies of the last data blocks. */
-export const duplicatedBlock = (block: number, { data, parity }: Settings): number =>
+export const duplicatedBlock = (block: number, { data, parity }: Pick<Settings, "data" | "parity">): number =>
   block < data ? block : (block + data * parity - parity) % data;
 
 export type BlockSlice = readonly [block: number, bytes: string];

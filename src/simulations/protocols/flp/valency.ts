@@ -1,7 +1,7 @@
 // Computes a configuration's valency (§2). A process uses only the messages of its current phase, so the steps of
 // different processes commute (Lemma 1). It therefore suffices to schedule the process that is furthest behind, and to
 // try each message that it can use.
-import type { NodeId, World } from "../lab-kit";
+import { memoize, type NodeId, type World } from "../lab-kit";
 import { receive, timeOut } from "./protocol";
 import {
   binaryValues,
@@ -31,10 +31,6 @@ interface Configuration {
   readonly buffer: readonly Pending[];
 }
 
-/** Caches valencies, because consecutive steps of a run search mostly the same configurations. */
-const valencyCache = new Map<string, readonly Value[]>();
-const CACHE_MAX = 50_000;
-
 const decided = (all: readonly Process[]): readonly Value[] =>
   binaryValues.filter((value) => all.some(({ decision }) => decision === value));
 
@@ -46,7 +42,7 @@ export function possibleDecisions(world: FlpWorld, config: Config, next?: number
   const now = configurationOf(world);
   const endless = withoutLastRound(config);
   const arriving = now.buffer.find((one) => "id" in one && one.id === next);
-  return search(arriving ? stepsOf(now, arriving.to, endless, arriving) : [now], endless, modelOf(config));
+  return search(arriving ? stepsOf(now, arriving.to, endless, arriving) : [now], endless);
 }
 
 /** A configuration's reachable decisions, and what follows from each message that one process could hear next. */
@@ -68,7 +64,7 @@ export function futuresOf(world: FlpWorld, config: Config, receivers: readonly N
       .flatMap((one) =>
         stepsOf(now, one.to, endless, one).map((after) => ({ from: one.from, future: grow(after, later) })),
       );
-    return { possible: search([now], endless, modelOf(config)), next };
+    return { possible: search([now], endless), next };
   };
   return grow(configurationOf(world), receivers);
 }
@@ -100,28 +96,25 @@ const withoutLastRound = ({ nodes, rules, settings }: Config): Config => ({
   rules,
   settings: { ...settings, rounds: Number.MAX_SAFE_INTEGER },
 });
-const modelOf = ({ settings, rules }: Config): string => [settings.assumptions, rules.equal, rules.two].join();
 
-function search(from: readonly Configuration[], config: Config, model: string): readonly Value[] {
-  const left = [...from];
+const search = (from: readonly Configuration[], config: Config): readonly Value[] =>
+  cachedSearch(JSON.stringify([from, config]));
+
+/** Cached, because the picture, the narration and the challenges all ask about the same configurations. */
+const cachedSearch = memoize((question: string): readonly Value[] => {
+  const [left, config] = JSON.parse(question) as [Configuration[], Config];
   const found = new Set<Value>();
   const visited = new Set<string>();
   for (let one = left.pop(); one && found.size < binaryValues.length; one = left.pop()) {
-    const key = model + keyOf(one);
+    const key = keyOf(one);
     if (visited.has(key)) continue;
     visited.add(key);
     const now = decided(Object.values(one.nodes));
-    const already = now.length > 0 ? now : valencyCache.get(key);
-    if (already) already.forEach((value) => found.add(value));
+    if (now.length > 0) now.forEach((value) => found.add(value));
     else left.push(...successors(one, config));
   }
-  const possible = binaryValues.filter((value) => found.has(value));
-  if (valencyCache.size > CACHE_MAX) valencyCache.clear();
-  // Every successor of a univalent configuration has the same valency.
-  const same = possible.length === 1 ? [...visited] : from.length === 1 ? from.map((one) => model + keyOf(one)) : [];
-  for (const key of same) valencyCache.set(key, possible);
-  return possible;
-}
+  return binaryValues.filter((value) => found.has(value));
+});
 
 /** Returns a key that ignores absolute round numbers, which keeps the search finite. */
 function keyOf({ nodes, buffer }: Configuration): string {

@@ -1,6 +1,6 @@
 // The global view of a run: its ballots, their voters, the chosen decrees, and conditions B1 to B3. All of it is
 // derived from each priest's chronicle.
-import type { HistoryVariables, NodeId, Run, World } from "../lab-kit";
+import { type HistoryVariables, memoize, type NodeId, type Run, type World } from "../lab-kit";
 import type { BegunBallot, Decree, Priest, PriestView, Synod, Vote } from "./state";
 
 export interface Ballot extends Omit<BegunBallot, "ballot"> {
@@ -28,21 +28,25 @@ export const projectPriest = ({ ledger, chronicle, erased }: Priest, id: NodeId)
 export const priestViews = ({ states }: Pick<World<Synod>, "states">): readonly PriestView[] =>
   Object.entries(states).map(([id, state]) => projectPriest(state, id));
 
-/** The latest count. Every property is evaluated on the same priests, and few steps add to a chronicle. */
-let latest: { readonly priests: readonly PriestView[]; readonly ballots: readonly Ballot[] } | undefined;
+type Chronicled = Pick<PriestView, "id" | "chronicle">;
 
-const haveSameChronicles = (one: readonly PriestView[], other: readonly PriestView[]): boolean =>
-  one.length === other.length &&
-  one.every(({ id, chronicle }, at) => id === other[at]?.id && chronicle === other[at].chronicle);
+/** Cached, because every property is evaluated on the same priests, and few steps add to a chronicle. */
+const ballotsOf = memoize((...idsAndChronicles: readonly unknown[]) =>
+  countVotes(
+    idsAndChronicles.flatMap((id, at) =>
+      at % 2 === 0 ? ({ id, chronicle: idsAndChronicles[at + 1] } as Chronicled) : [],
+    ),
+  ),
+);
 
 /** Returns every ballot that reached a vote, sorted by number. */
 export function allBallots(priests: readonly PriestView[]): readonly Ballot[] {
-  if (!latest || !haveSameChronicles(priests, latest.priests))
-    latest = { priests: [...priests], ballots: countVotes(priests) };
-  return latest.ballots;
+  const idsAndChronicles: unknown[] = [];
+  for (const { id, chronicle } of priests) idsAndChronicles.push(id, chronicle);
+  return ballotsOf(...idsAndChronicles);
 }
 
-function countVotes(priests: readonly PriestView[]): readonly Ballot[] {
+function countVotes(priests: readonly Chronicled[]): readonly Ballot[] {
   const voted = (id: NodeId, number: number, decree: Decree): boolean =>
     votesOf(priests, id).some((vote) => vote.ballot === number && vote.decree === decree);
   return priests
@@ -55,7 +59,7 @@ function countVotes(priests: readonly PriestView[]): readonly Ballot[] {
     .sort((a, b) => a.number - b.number);
 }
 
-const votesOf = (priests: readonly PriestView[], id: NodeId): readonly Vote[] =>
+const votesOf = (priests: readonly Chronicled[], id: NodeId): readonly Vote[] =>
   priests.find((priest) => priest.id === id)?.chronicle.votes ?? [];
 
 /** Returns the decrees for which a whole quorum has voted in one ballot, whether or not any priest knows it. */

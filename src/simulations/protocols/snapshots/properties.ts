@@ -1,5 +1,5 @@
 // Checks Theorem 1 by searching the computations of the underlying system, without reference to markers.
-import { type Assumption, type HistoryVariables, type NodeId, oncePerRun } from "../lab-kit";
+import { type Assumption, type HistoryVariables, memoize, type NodeId, oncePerRun } from "../lab-kit";
 import { behaviourOf, type Config, isConserved, type Process, type SnapshotTypes, stateAfterReceiving } from "./state";
 
 type Channel = readonly [from: NodeId, to: NodeId, content: string];
@@ -77,15 +77,12 @@ type Reachability = "reachable" | "uncertain" | "unreachable";
  * current states, with each process's own sends and receipts in their real order. The recorded state may not
  * precede the start of the snapshot, which must be complete.
  */
-export function reachabilityOf(current: readonly Process[], config: Config): Reachability {
-  const verdicts = verdictCache(config);
-  const key = JSON.stringify(current);
-  const verdict = verdicts.get(key) ?? searchComputations(current, config);
-  verdicts.set(key, verdict);
-  return verdict;
-}
+export const reachabilityOf = (current: readonly Process[], config: Config): Reachability =>
+  cachedSearch(config)(JSON.stringify(current));
 
-const verdictCache = oncePerRun(() => new Map<string, Reachability>());
+const cachedSearch = oncePerRun(({ nodes, settings, rules }: Config) =>
+  memoize((processes: string) => searchComputations(JSON.parse(processes) as Process[], { nodes, settings, rules })),
+);
 
 function searchComputations(current: readonly Process[], config: Config): Reachability {
   const { nodes, settings } = config;

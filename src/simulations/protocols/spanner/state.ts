@@ -5,6 +5,7 @@ import {
   type Context,
   type Latency,
   type LeasePeriod,
+  memoize,
   type NodeId,
   type PhraseFragment,
   regionalLatency,
@@ -192,12 +193,10 @@ export type SpannerWorld = World<SpannerTypes>;
 export const groupOf = (replica: NodeId): string => replica.slice(0, 1);
 
 /** Cached because every message needs it. A node's `peers` array is the same object throughout a run. */
-const matesOf = new WeakMap<readonly NodeId[], readonly NodeId[]>();
-export function groupPeers({ self, peers }: Pick<Here, "self" | "peers">): readonly NodeId[] {
-  const mates = matesOf.get(peers) ?? peers.filter((peer) => groupOf(peer) === groupOf(self));
-  matesOf.set(peers, mates);
-  return mates;
-}
+const matesOf = memoize((self: NodeId, peers: readonly NodeId[]) =>
+  peers.filter((peer) => groupOf(peer) === groupOf(self)),
+);
+export const groupPeers = ({ self, peers }: Pick<Here, "self" | "peers">): readonly NodeId[] => matesOf(self, peers);
 
 /** Returns the other group's initial leader, which forwards requests if it no longer leads. */
 export const otherGroupLeader = ({ self, nodes }: Pick<Here, "self" | "nodes">): NodeId | null =>

@@ -1,5 +1,5 @@
 // The example programs as lineage graphs, and how a partition is derived from its parents.
-import { oncePerRun, type Run } from "../lab-kit";
+import { memoize, oncePerRun, type Run } from "../lab-kit";
 import type { Records, SparkTypes } from "./state";
 
 export interface Rdd {
@@ -147,23 +147,21 @@ export function computePartition(
 }
 
 /** Wide dependencies reach a partition along many paths, and every state of a run is compared with the same records. */
-const failureFreePartitions = oncePerRun((_: Run<SparkTypes>) => new Map<string, Records>());
-
-/** Returns a partition's records in a failure-free run. Bit i of `seeds` is the seed of partition i of a sample. */
-export function failureFreeRecords(partition: string, run: Run<SparkTypes>, seeds: number): Records {
-  const known = failureFreePartitions(run);
-  const key = `${partition} ${seeds}`;
-  const records =
-    known.get(key) ??
+const failureFreePartitions = oncePerRun(({ nodes, settings, rules }: Run<SparkTypes>) => {
+  const recordsOf = memoize((partition: string, seeds: number): Records =>
     computePartition(
       partition,
-      run,
-      (name) => failureFreeRecords(name, run, seeds),
+      { nodes, settings, rules },
+      (name) => recordsOf(name, seeds),
       () => (seeds >> partitionIndex(partition)) & 1,
-    );
-  known.set(key, records);
-  return records;
-}
+    ),
+  );
+  return recordsOf;
+});
+
+/** Returns a partition's records in a failure-free run. Bit i of `seeds` is the seed of partition i of a sample. */
+export const failureFreeRecords = (partition: string, run: Run<SparkTypes>, seeds: number): Records =>
+  failureFreePartitions(run)(partition, seeds);
 
 /** The work of one task. */
 interface Pipeline {

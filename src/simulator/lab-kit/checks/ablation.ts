@@ -19,7 +19,8 @@ import { deepEqual } from "#simulator/kernel/canonical";
 import type { RunSetup } from "#simulator/kernel/model";
 import type { NetworkProperty } from "#simulator/kernel/network";
 import type { Recording } from "#simulator/kernel/recording";
-import { type UserCodeFindings, collectUserCodeFindings } from "./user-code-findings";
+import { isUserLab } from "../user-lab";
+import { assertCheckable, type UserCodeFindings, collectUserCodeFindings } from "./user-code-findings";
 import type { Lab, ProtocolRule, Scenario } from "../lab";
 import { openScenario, setupFor, switchableRules } from "../settings";
 
@@ -29,6 +30,8 @@ type Searched = ExplorationResult<SearchAction<unknown, unknown>>;
 export interface SafetyResult extends Searched, UserCodeFindings {
   /** Set if no run recorded a client operation, so that properties of the client history held vacuously. */
   readonly noOperations?: true;
+  /** Set if no handler of a user's simulation changed a node's state or recorded an operation. */
+  readonly isInert?: true;
   /** The number of random runs played alongside the search. */
   readonly runs?: number;
   /** Set if a random run found the result, which is then short but not necessarily shortest. */
@@ -78,7 +81,10 @@ const extraRuns = 16;
 
 /** Runs a safety check. */
 export function* searchSafety(lab: Lab, request: SafetyRequest): Generator<SearchProgress, SafetyResult, void> {
-  return yield* refineResult(lab, request, yield* searchUnrefined(lab, request));
+  assertCheckable(lab);
+  const result = yield* searchUnrefined(lab, request);
+  assertCheckable(lab);
+  return yield* refineResult(lab, request, result);
 }
 
 /**
@@ -115,6 +121,8 @@ function* searchUnrefined(
   lab: Lab,
   { setup, bounds, until, huntAfter }: SafetyRequest,
 ): Generator<SearchProgress, SafetyResult, void> {
+  const changeCount = (): number | undefined => (isUserLab(lab) ? lab.changeCount() : undefined);
+  const changesBefore = changeCount();
   const model = lab.build(setup);
   const packed = packNetwork(model);
   const search = explore(packed, { bounds, ...(until !== undefined && { until }) });
@@ -123,6 +131,7 @@ function* searchUnrefined(
     // Report a goal's exception only if nothing is violated, because the violation may be what caused it.
     ...(result.violations.length === 0 && collectUserCodeFindings(lab)),
     ...(packed.hasOperations?.() === false && { noOperations: true }),
+    ...(isUserLab(lab) && changeCount() === changesBefore && !packed.hasOperations?.() && { isInert: true }),
   });
   if (huntAfter === undefined || until === undefined) return withFindings(yield* search);
   let runs: ReturnType<typeof randomSearch<unknown, unknown, unknown>> | undefined;

@@ -4,6 +4,8 @@ import { mapProgress } from "#base/generators";
 import type { SearchBounds } from "#simulator/checker/search/bounds";
 import { anyProperty, type SearchProgress } from "#simulator/checker/search/exploration";
 import type { Lab } from "../lab";
+import { assertInvariantsJudged, confirmPass } from "./confirm-pass";
+import { assertCheckable } from "./user-code-findings";
 import { gradeExercise } from "./grade";
 import { isUserLab } from "../user-lab";
 import { modelCheckingSetup, type SafetyResult, searchSafety } from "./ablation";
@@ -48,7 +50,15 @@ const inStage = <T>(stage: PlainCheckProgress["stage"], work: Generator<SearchPr
 export function* plainCheck(lab: Lab, bounds: SearchBounds, clock: () => number): Check<PlainCheckResult> {
   const started = clock();
   const { smallestSeconds, ...outcome } = yield* findFailure(lab, bounds, clock);
+  assertCheckable(lab);
   const first = firstFailure(lab, outcome);
+  if (!first && outcome.covered) {
+    const { smallest } = outcome;
+    const setup = modelCheckingSetup(lab);
+    const progress = { states: smallest.states, depth: smallest.depth, stage: "survey" } as const;
+    yield* mapProgress(confirmPass(lab, setup, smallest), () => progress);
+    assertInvariantsJudged(lab, setup);
+  }
   const lemma = first && first.kind !== "liveness" && isLemma(lab, first.setup, first.property) ? first : undefined;
   const consequence = lemma && (yield* inStage("simplifying", findConsequence(lab, lemma, bounds, clock)));
   const found = consequence ?? outcome.finding;

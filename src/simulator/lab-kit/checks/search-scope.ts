@@ -9,6 +9,7 @@ import type { SearchScope } from "../check-results";
 import type { Lab } from "../lab";
 import { goalTitle, type LabLivenessResult, usesBallotRenumbering } from "./liveness";
 import { faultParameters } from "../fault-parameters";
+import { isUserLab, noErrorsPropertyId } from "../user-lab";
 import { type Naming, valuesText } from "../settings";
 
 type Values = Readonly<Record<string, ParameterValue>>;
@@ -19,6 +20,9 @@ const faultKinds = Object.keys(faultParameters) as readonly FaultKind[];
 const faultId = (kind: FaultKind): string => faultParameters[kind][0];
 const faultNoun = (kind: FaultKind): string => faultParameters[kind][1].replace(/^Maximum /, "");
 
+const isNeverEvaluated = (lab: Lab, id: string): boolean =>
+  isUserLab(lab) && id !== noErrorsPropertyId && !lab.hasEvaluated(id);
+
 export function safetyScope(lab: Lab, setup: RunSetup, result: SafetyResult): SearchScope {
   const model = lab.build(setup);
   const found = new Set([...result.violations, ...result.witnesses].map(({ property }) => property));
@@ -26,6 +30,7 @@ export function safetyScope(lab: Lab, setup: RunSetup, result: SafetyResult): Se
     ({ id, kind, checkHistory, isExercised }) =>
       !found.has(id) &&
       (isExercised?.() === false ||
+        (result.complete && kind === "always" && !checkHistory && isNeverEvaluated(lab, id)) ||
         (result.complete && (kind === "reachable" || (checkHistory && result.noOperations)))),
   );
   const caveats = result.violations.length > 0 ? [] : model.properties.flatMap(({ caveat }) => caveat?.() ?? []);

@@ -12,8 +12,8 @@ import { SourceError } from "../source-error";
 const stepsMax = 200;
 
 /**
- * Returns the first exception that a handler or the picture threw, if any. Throws a `SourceError` if the simulation
- * cannot be shown. `onScenario` is called before each scenario.
+ * Returns the first exception or other mistake in a handler or the picture, if any. Throws a `SourceError` if the
+ * simulation cannot be shown. `onScenario` is called before each scenario.
  */
 export function smokeTest(lab: UserLab, onScenario: () => void = () => {}): SourceError | undefined {
   for (const scenario of lab.scenarios) {
@@ -50,7 +50,7 @@ export function smokeTest(lab: UserLab, onScenario: () => void = () => {}): Sour
   }
   const halted = lab.halted();
   if (halted) throw halted;
-  return lab.thrown();
+  return lab.thrown() ?? lab.defect();
 }
 
 function playScenario(lab: UserLab, scenario: Scenario): Recording {

@@ -7,12 +7,19 @@ export interface UserCodeFindings {
   readonly readClock?: true;
 }
 
+/** Throws the mistake, if any so far, for which a user's simulation gets no verdict. */
+export function assertCheckable(lab: Lab): void {
+  const error = isUserLab(lab) ? (lab.halted() ?? lab.defect()) : undefined;
+  if (error) throw error;
+}
+
 /**
  * Collects these findings after a search. Rethrows any exception from a goal, which would otherwise look like a goal
  * that never holds.
  */
 export function collectUserCodeFindings(lab: Lab): UserCodeFindings {
   if (!isUserLab(lab)) return {};
+  assertCheckable(lab);
   const error = lab.goalError();
   if (error) throw error;
   return lab.readClock() ? { readClock: true } : {};

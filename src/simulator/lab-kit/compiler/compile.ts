@@ -4,10 +4,12 @@ import { transform } from "sucrase";
 import { hasDraftMark } from "../draft-mark";
 import type { ProtocolSource } from "../public/rule-source";
 import { SourceError, type SourceFile } from "../source-error";
-import { instrumentWithCounters } from "./counters";
+import { counters, withInsertions } from "./counters";
 import { type Import, importsOf } from "./imports";
+import { variableRegistrations } from "./outer-variables";
 import { checkRestrictions } from "./restrictions";
 import { findRuleCode } from "./rule-code";
+import { Vocabulary } from "./spelling";
 import { type TokenizedSource, tokenizeSource } from "./tokens";
 
 export interface CompiledSimulation {
@@ -57,7 +59,7 @@ export function* compileSimulation(entry: string): Generator<string, CompiledSim
           `A simulation has at most ${filesMax} files and ${lengthMax / 1000} kB of text.`,
           position,
         );
-      const { code, imports, source } = compileFile(path, text);
+      const { code, imports, source } = parseFile(path, text);
       if (source) sources.set(path, source);
       const file: CompiledFile = { path, code, imports: {} };
       files.set(path, file);
@@ -67,8 +69,13 @@ export function* compileSimulation(entry: string): Generator<string, CompiledSim
     throw new SourceError(`There is no file “${candidates[0]}” in the folder of the simulation.`, position);
   }
   yield* load([entry]);
+  const vocabulary = new Vocabulary(sources, [...files.values()].map(({ code }) => code).join());
+  const compiled = [...files.values()].map((file, index) => {
+    const source = sources.get(file.path);
+    return source ? { ...file, code: transpile(file.path, index, source, vocabulary) } : file;
+  });
   return {
-    code: linkModules(entry, [...files.values()], { rules: findRuleCode(sources) }),
+    code: linkModules(entry, compiled, { rules: findRuleCode(sources), spelling: vocabulary.spelling() }),
     paths: [...files.keys()],
     isDraft: [...sources.values()].some(({ text }) => hasDraftMark(text)),
   };
@@ -82,24 +89,34 @@ export function compileText(path: string, text: string): string {
   return step.value.code;
 }
 
-interface Compilation {
+interface ParsedFile {
+  /** Empty until a TypeScript file is transpiled, which needs the vocabulary of all files. */
   readonly code: string;
   readonly imports: readonly Import[];
   /** Undefined for a file without code. */
   readonly source?: TokenizedSource;
 }
 
-function compileFile(path: string, text: string): Compilation {
+function parseFile(path: string, text: string): ParsedFile {
   if (path.endsWith(".d.ts")) return { code: "", imports: [] };
   if (path.endsWith(".json")) return { code: jsonModule(path, text), imports: [] };
   const source = tokenizeSource(path, text);
   checkRestrictions(path, source);
-  const { code } = transform(instrumentWithCounters(source), {
+  return { code: "", imports: importsOf(path, source), source };
+}
+
+function transpile(path: string, index: number, source: TokenizedSource, vocabulary: Vocabulary): string {
+  // From the innermost to the outermost.
+  const insertions = [
+    ...vocabulary.readGuards(source, index),
+    ...variableRegistrations(source, index),
+    ...counters(source, index),
+  ];
+  return transform(withInsertions(source.text, insertions), {
     transforms: ["typescript", "imports"],
     disableESTransforms: true,
     filePath: path,
-  });
-  return { code, imports: importsOf(path, source), source };
+  }).code;
 }
 
 /** The data is the default export, and an object's fields are also named exports. */
@@ -122,7 +139,7 @@ function linkModules(entry: string, files: readonly CompiledFile[], source: Prot
     return { path, from: from - lines - 1, lines };
   });
   return [
-    `(surround) => { const { kit, $loop, $each, $call, Math, Date, RegExp } = surround(${JSON.stringify(table)}, ${JSON.stringify(source)}), loaded = {}; ` +
+    `(surround) => { const { kit, $loop, $each, $call, $outer, $owner, $defined, Math, Date, RegExp } = surround(${JSON.stringify(table)}, ${JSON.stringify(source)}), loaded = {}; ` +
       `const load = (path) => { if (path === "${labKitPath}") return kit; if (!loaded[path]) { ` +
       "const [imports, run] = files[path]; run(loaded[path] = {}, (name) => load(imports[name])); } return loaded[path]; }; " +
       "const files = {",
@@ -130,6 +147,6 @@ function linkModules(entry: string, files: readonly CompiledFile[], source: Prot
       ({ path, code, imports }) =>
         `${JSON.stringify(path)}: [${JSON.stringify(imports)}, (exports, require) => {${code}\n}],`,
     ),
-    `}; return load(${JSON.stringify(entry)}).default; }`,
+    `}; return $outer.load(() => (load(${JSON.stringify(entry)}), loaded))[${JSON.stringify(entry)}].default; }`,
   ].join("\n");
 }

@@ -2,27 +2,30 @@
 // becomes an error with a line number.
 import { lineAt, type TokenizedSource, type Token } from "./tokens";
 
-interface Insertion {
+export interface Insertion {
   readonly at: number;
   readonly text: string;
 }
 
-/** Returns the instrumented text. Line numbers are unchanged. */
-export function instrumentWithCounters({ text, tokens, functions }: TokenizedSource): string {
-  const insertions = [
-    ...tokens.flatMap(({ kind, text: word, start }, nth) =>
-      kind === "other" && (word === "while" || word === "for") && tokens[nth + 1]?.text === "("
-        ? loopCounter(lineAt(text, start), tokens, nth + 1)
-        : [],
-    ),
-    ...functions.flatMap(({ from, to }) =>
-      callCounter(lineAt(text, (tokens[from] as Token).start), tokens.slice(from, to)),
-    ),
-  ];
-  return insertions
-    .toSorted((a, b) => b.at - a.at)
-    .reduce((counted, { at, text: put }) => counted.slice(0, at) + put + counted.slice(at), text);
+/** Of two insertions at one offset, the later one comes first in the result. */
+export function withInsertions(text: string, insertions: readonly Insertion[]): string {
+  const sorted = insertions.toReversed().sort((a, b) => a.at - b.at);
+  const parts = sorted.map(({ at, text: put }, nth) => text.slice(sorted[nth - 1]?.at ?? 0, at) + put);
+  return parts.join("") + text.slice(sorted.at(-1)?.at ?? 0);
 }
+
+/** `file` is the file's index in the compiled script. No insertion adds a line. */
+export const counters = ({ text, tokens, functions }: TokenizedSource, file: number): readonly Insertion[] => [
+  ...tokens.flatMap(({ kind, text: word, start }, nth) =>
+    kind === "other" && (word === "while" || word === "for") && tokens[nth + 1]?.text === "("
+      ? loopCounter(lineAt(text, start), tokens, nth + 1)
+      : [],
+  ),
+  ...functions.flatMap(({ from, to }) =>
+    // The comment lets `script-guards.ts` locate a function from its text.
+    callCounter(`$call(${lineAt(text, (tokens[from] as Token).start)}/*${file}*/)`, tokens.slice(from, to)),
+  ),
+];
 
 /** After one of these tokens, “of” is a name rather than the keyword. */
 const beforeName = ["(", ".", "?.", "const", "let", "var", "in"];
@@ -53,21 +56,26 @@ function loopCounter(line: number, tokens: readonly Token[], open: number): read
 }
 
 /** Receives a function's tokens, and separately those of its block, if it has one. */
-function callCounter(line: number, tokens: readonly Token[]): readonly Insertion[] {
-  const count = `$call(${line})`;
+function callCounter(count: string, tokens: readonly Token[]): readonly Insertion[] {
   const first = tokens[0] as Token;
   const last = tokens.at(-1) as Token;
   if (first.text === "{") return [{ at: first.end, text: ` ${count};` }];
+  const arrow = expressionArrow(tokens);
+  if (!arrow) return [];
+  return [
+    { at: arrow.end, text: ` (${count}, ` },
+    { at: last.end, text: ")" },
+  ];
+}
+
+/** Returns the arrow of a function whose body is an expression. */
+export function expressionArrow(tokens: readonly Token[]): Token | undefined {
   let depth = 0;
   const arrow = tokens.findIndex(({ text, isType }) => {
     depth += bracketDepthChange(text);
     return text === "=>" && depth === 0 && !isType;
   });
-  if (arrow < 0 || tokens[arrow + 1]?.text === "{") return [];
-  return [
-    { at: (tokens[arrow] as Token).end, text: ` (${count}, ` },
-    { at: last.end, text: ")" },
-  ];
+  return tokens[arrow + 1]?.text === "{" ? undefined : tokens[arrow];
 }
 
 const wrapInsertions = (before: Token, after: Token, open: string): readonly Insertion[] => [

@@ -2,11 +2,21 @@
 import { SourceError } from "../source-error";
 import { bracketDepthChange } from "./counters";
 import { mayBacktrackExponentially } from "./regular-expressions";
+import { slipAt } from "./slips";
 import { lineAt, type TokenizedSource, type Token } from "./tokens";
 
+/** The globals that lead to shared state, to a clock, to randomness or to the computer. */
+const forbiddenGlobals =
+  `globalThis global window self process require eval Function performance crypto fetch localStorage sessionStorage
+  Promise setTimeout setInterval setImmediate queueMicrotask`.split(/\s+/);
+
 export function checkRestrictions(path: string, { text, tokens }: TokenizedSource): void {
+  const declared = new Set(tokens.filter(({ role }) => role && role !== "use").map((token) => token.text));
   for (const [index, token] of tokens.entries()) {
-    const problem = problemAt(token, index, tokens);
+    const problem =
+      token.role === "use" && forbiddenGlobals.includes(token.text) && !declared.has(token.text)
+        ? `A simulation cannot use the global “${token.text}”. A node has only its state, and what “here” provides.`
+        : (problemAt(token, index, tokens) ?? slipAt(tokens, index));
     if (problem !== undefined) throw new SourceError(problem, { path, line: lineAt(text, token.start) });
   }
 }
@@ -23,6 +33,9 @@ function problemAt({ kind, text, isType }: Token, index: number, tokens: readonl
   if (isType) return undefined;
   if (text === "import" && ["(", "."].includes(next))
     return "Dynamic imports are not supported. Import at the top of the file: import { … } from “./name”.";
+  const isAsync =
+    text === "async" && (["(", "function"].includes(next) || /name|key/.test(tokens[index + 1]?.kind ?? ""));
+  if (isAsync) return "Handlers return immediately, so they cannot wait for anything. Remove “async”.";
   if (text === "await" && ![":", "?", "=", ";", ",", "}"].includes(next))
     return "Handlers return immediately, so they cannot wait for anything.";
   return undefined;

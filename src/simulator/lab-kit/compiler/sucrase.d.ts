@@ -1,6 +1,10 @@
 // Sucrase ships the types of these modules in a different folder from their code.
 declare module "sucrase/dist/esm/parser/tokenizer" {
-  export { IdentifierRole } from "sucrase/dist/types/parser/tokenizer/index";
+  export {
+    IdentifierRole,
+    isDeclaration,
+    isObjectShorthandDeclaration,
+  } from "sucrase/dist/types/parser/tokenizer/index";
 }
 declare module "sucrase/dist/esm/parser" {
   export { parse } from "sucrase/dist/types/parser/index";

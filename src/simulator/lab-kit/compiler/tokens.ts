@@ -1,6 +1,6 @@
 // Tokenises a TypeScript file with Sucrase's parser, and locates syntax errors.
 import { parse } from "sucrase/dist/esm/parser";
-import { IdentifierRole } from "sucrase/dist/esm/parser/tokenizer";
+import { IdentifierRole, isDeclaration, isObjectShorthandDeclaration } from "sucrase/dist/esm/parser/tokenizer";
 import State from "sucrase/dist/esm/parser/tokenizer/state";
 import { TokenType } from "sucrase/dist/esm/parser/tokenizer/types";
 import { SourceError } from "../source-error";
@@ -14,13 +14,28 @@ export interface Token {
   readonly end: number;
   /** Whether the token is part of a type, and so is erased. */
   readonly isType: boolean;
+  /** Set for the name of a variable. */
+  readonly role: "declaration" | "import" | "use" | undefined;
+  /** Whether the name is also a key, as in `{ name }`. */
+  readonly isShorthand: boolean;
+  /** For a token that begins a member access or a call, the index of the first token of the object. */
+  readonly objectStart: number | undefined;
+}
+
+/** A range of tokens, which excludes `to`. */
+export interface Scope {
+  readonly from: number;
+  readonly to: number;
+  readonly isFunction: boolean;
 }
 
 export interface TokenizedSource {
   readonly text: string;
   readonly tokens: readonly Token[];
   /** The token range of each function from its parameters onwards, with a second entry for its block, if any. */
-  readonly functions: readonly { readonly from: number; readonly to: number }[];
+  readonly functions: readonly Scope[];
+  /** The functions, blocks and loops. An inner scope precedes those that contain it. */
+  readonly scopes: readonly Scope[];
 }
 
 interface ParseError {
@@ -69,11 +84,11 @@ export function tokenizeSource(path: string, text: string): TokenizedSource {
     if (odd) furthestError = { pos: odd.start, message: "" };
     else {
       // The last scope is the file itself.
-      const functions = scopes
+      const inner = scopes
         .slice(0, -1)
-        .filter(({ isFunctionScope }) => isFunctionScope)
-        .map(({ startTokenIndex: from, endTokenIndex: to }) => ({ from, to }));
-      return { text, tokens: tokens.map((token) => toToken(text, token)), functions };
+        .map(({ startTokenIndex: from, endTokenIndex: to, isFunctionScope: isFunction }) => ({ from, to, isFunction }));
+      const functions = inner.filter(({ isFunction }) => isFunction);
+      return { text, tokens: tokens.map((token) => toToken(text, token)), functions, scopes: inner };
     }
   } catch (error) {
     furthestError ??= { pos: 0, message: String(error) };
@@ -91,12 +106,25 @@ const tokenKinds = new Map<TokenType, Token["kind"]>([
   [TokenType.regexp, "regexp"],
 ]);
 
-function toToken(
-  text: string,
-  { type, start, end, isType, identifierRole }: ReturnType<typeof parse>["tokens"][number],
-): Token {
+const roles = new Map<IdentifierRole | null, Token["role"]>([
+  [IdentifierRole.Access, "use"],
+  [IdentifierRole.ObjectShorthand, "use"],
+  [IdentifierRole.ImportDeclaration, "import"],
+]);
+
+function toToken(text: string, token: ReturnType<typeof parse>["tokens"][number]): Token {
+  const { type, start, end, isType, identifierRole, subscriptStartIndex } = token;
   const kind = identifierRole === IdentifierRole.ObjectKey ? "key" : (tokenKinds.get(type) ?? "other");
-  return { kind, text: type === TokenType.template ? "" : text.slice(start, end), start, end, isType };
+  return {
+    kind,
+    text: type === TokenType.template ? "" : text.slice(start, end),
+    start,
+    end,
+    isType,
+    role: isType ? undefined : isDeclaration(token) ? "declaration" : roles.get(identifierRole),
+    isShorthand: identifierRole === IdentifierRole.ObjectShorthand || isObjectShorthandDeclaration(token),
+    objectStart: subscriptStartIndex ?? undefined,
+  };
 }
 
 /** Returns the line of an offset, counted from 1. */

@@ -250,6 +250,8 @@ export declare function reachableFrom(world: World<Types>, node: NodeId, nodes: 
 export declare function describeObstacles(world: World<Types>, node: NodeId, nodes: readonly NodeId[]): string;
 /** Caches a value that depends only on the run's configuration. */
 export declare function oncePerRun<R extends { readonly rules: object }, V>(compute: (run: R) => V): (run: R) => V;
+/** Caches a pure function's recent results, which must not be mutated. Arguments are compared with `===`. */
+export declare function memoize<A extends readonly unknown[], V>(compute: (...args: A) => V): (...args: A) => V;
 export declare function sum(values: readonly number[]): number;
 /** The natural logarithm. Unlike `Math.log`, it is the same in every engine, so a seed always gives the same run. */
 export declare function ln(x: number): number;

@@ -2,7 +2,10 @@
 // position in the source, and returned data is frozen because the engine keeps it.
 import { SourceError, type SourceFile, type SourcePosition } from "../source-error";
 import type { Sandbox } from "../user-lab";
-import { countIterations } from "./globals";
+import { countIterations, describeThrown } from "./globals";
+import { mutationAdvice, type NameSite, type OuterState } from "./outer-state";
+import { freezePlainData } from "./plain-data";
+import type { FunctionSites } from "./script-guards";
 
 /** The limit on loop iterations, and on function calls, within one call from the engine. */
 const usualRoundsMax = 1_000_000;
@@ -23,8 +26,8 @@ export interface Watchdog {
   readonly beats?: Int32Array;
   /** A clock in milliseconds, for threads that cannot be terminated. Functions then stop when their time is up. */
   readonly clock?: () => number;
-  /** Called once if the sandbox stops the simulation for good. */
-  readonly onHalt?: ((error: SourceError) => void) | undefined;
+  /** Called once if the simulation is stopped for good, because it hung in the sandbox or because it is refused. */
+  readonly onHalt?: ((error: SourceError, hasHung: boolean) => void) | undefined;
 }
 
 /** How the engine calls a definition's functions. */
@@ -35,6 +38,10 @@ export interface CallGuard {
   readonly isSandboxed?: boolean;
   /** Records a mistake that does no harm. Only a user's code has it. */
   warn?(message: string): void;
+  /** Records a mistake that rules out a check. Only a user's code has it. */
+  reject?(error: SourceError): SourceError;
+  /** Returns an error that names a function of the definition, and has a position if possible. */
+  errorIn?(name: string, reason: string, place?: SourcePosition): SourceError;
   /** Protects data that the engine keeps from being changed in place. */
   freeze<T>(value: T): T;
   run<T>(call: () => T, roundsMax?: number): T;
@@ -51,9 +58,21 @@ export const callWithFallback = <T>(calls: CallGuard, call: () => T, fallback: T
     () => fallback,
   );
 
+/** Like `callWithFallback`, for a function without which the simulation cannot be checked. */
+export function callOrReject<T>(calls: CallGuard, name: string, call: () => T, fallback: T, roundsMax?: number): T {
+  const named = (): T => {
+    try {
+      return calls.run(call, roundsMax);
+    } catch (error) {
+      if (!(error instanceof SourceError) || !calls.errorIn) throw error;
+      throw calls.reject?.(calls.errorIn(name, error.reason, error.place));
+    }
+  };
+  return calls.attempt(named, () => fallback);
+}
+
 export class UserCodeGuard implements CallGuard {
   readonly catchesErrors = true;
-  readonly freeze = deepFreeze;
   readonly #beats: Int32Array;
   readonly #clock: () => number;
   readonly #onHalt: Watchdog["onHalt"];
@@ -66,10 +85,16 @@ export class UserCodeGuard implements CallGuard {
   /** What remains of the time budget. It recovers while no call is slow. */
   #remainingMs = budgetMs;
   #lastEnd = 0;
+  /** The path of the handler or property that is running. */
+  #running: string | undefined;
 
   /** Once this is set, nothing more is run. */
   halted: SourceError | undefined;
+  /** The first mistake that rules out a check. */
+  defect: SourceError | undefined;
   files: readonly SourceFile[] = [];
+  sites: FunctionSites = {};
+  outer: OuterState | undefined;
   /** The first exception that `attempt` caught. */
   thrown: SourceError | undefined;
   /** The first message that `warn` was given. */
@@ -102,13 +127,14 @@ export class UserCodeGuard implements CallGuard {
     this.#beat();
     this.#depth++;
     try {
-      return call();
+      const result = call();
+      const changed = this.outer?.findChange();
+      if (changed) this.reportChange(changed);
+      this.#throwIfHalted();
+      return result;
     } catch (error) {
       const located = this.#locate(error);
-      if (!this.halted && this.#sandbox?.hasHalted()) {
-        this.halted = located;
-        this.#onHalt?.(located);
-      }
+      if (this.#sandbox?.hasHalted()) this.#halt(located, true);
       throw located;
     } finally {
       this.#depth--;
@@ -123,14 +149,70 @@ export class UserCodeGuard implements CallGuard {
   /** Like `run`, but shares the limits of a call that is in progress. */
   readonly enter = <T>(call: () => T): T => (this.#depth > 0 ? call() : this.run(call));
 
-  make<T>(name: string, call: () => T): T {
-    const result = this.run(call);
+  /** Calls the handler or property with this path, within the limits of the call that is in progress. */
+  runAs<T>(name: string, call: () => T): T {
+    const enclosing = this.#running;
+    this.#running = name;
     try {
-      return deepFreeze(result);
+      return call();
     } catch (error) {
-      throw new SourceError(`${name}: ${(error as Error).message}`);
+      const located = this.#locate(error);
+      throw located.reason.endsWith(mutationAdvice) ? this.reject(located) : located;
+    } finally {
+      this.#running = enclosing;
     }
   }
+
+  make<T>(name: string, call: () => T): T {
+    return this.freezeAs(name, this.run(call));
+  }
+
+  readonly freeze = <T>(value: T): T => this.#freeze(this.#running ?? "", value);
+
+  /** Like `freeze`, for the result of the function with this path. */
+  freezeAs<T>(name: string, value: T): T {
+    try {
+      return this.#freeze(name, value);
+    } catch (error) {
+      throw this.errorIn(name, (error as Error).message);
+    }
+  }
+
+  #freeze<T>(name: string, value: T): T {
+    const field = freezePlainData(value);
+    if (field !== undefined)
+      this.reject(this.errorIn(name, `It makes “${field}” NaN. Does it calculate with a field that is missing?`));
+    return value;
+  }
+
+  positionOf(name: string): SourcePosition | undefined {
+    const site = Object.hasOwn(this.sites, name) ? this.sites[name] : undefined;
+    return site && this.#positionAt(site[0], site[1]);
+  }
+
+  errorIn(name: string, reason: string, place = this.positionOf(name)): SourceError {
+    return new SourceError(reason.startsWith(`${name}: `) ? reason : `${name}: ${reason}`, place);
+  }
+
+  /** If the function with the path `name` belongs to an invariant, not even a single run has a verdict. */
+  reject(error: SourceError, name = ""): SourceError {
+    this.defect ??= error;
+    if (name.startsWith("invariants.")) this.#halt(error, false);
+    return error;
+  }
+
+  /** Only handlers and properties count, because a picture reads many optional fields of the kit's. */
+  readonly reportAbsent = ([field, file, line]: NameSite): void => {
+    const name = this.#running;
+    if (name === undefined) return;
+    const reason = `It reads “${field}”, which does not exist and is never set. Is that misspelt?`;
+    this.reject(this.errorIn(name, reason, this.#positionAt(file, line)), name);
+  };
+
+  readonly reportChange = ([variable, file, line]: NameSite): void => {
+    const reason = `“${variable}” changes while the simulation runs, which the checker cannot follow. Keep all state in the nodes, or use “memoize” for a cache.`;
+    this.#halt(new SourceError(reason, this.#positionAt(file, line)), false);
+  };
 
   attempt<T>(call: () => T, otherwise: (error: SourceError) => T): T {
     try {
@@ -164,6 +246,17 @@ export class UserCodeGuard implements CallGuard {
     if (this.#calls % 1024 === 0) this.#checkDeadline();
   };
 
+  #halt(error: SourceError, hasHung: boolean): void {
+    if (this.halted) return;
+    this.halted = error;
+    this.#onHalt?.(error, hasHung);
+  }
+
+  #positionAt(file: number, line: number): SourcePosition | undefined {
+    const path = this.files[file]?.path;
+    return path === undefined ? undefined : { path, line: Number(line) };
+  }
+
   #throwIfHalted(): void {
     if (this.halted) throw this.halted;
   }
@@ -174,8 +267,10 @@ export class UserCodeGuard implements CallGuard {
 
   #locate(error: unknown): SourceError {
     if (error instanceof SourceError) return error;
-    const { message, stack = "" } = error instanceof Error ? error : new Error(String(error));
-    return new SourceError(clarifyErrorMessage(message), this.#positionIn(stack));
+    const { message, stack = "" } = error instanceof Error ? error : { message: describeThrown(error) };
+    const reason = clarifyErrorMessage(message);
+    const place = this.#positionIn(stack);
+    return place || this.#running === undefined ? new SourceError(reason, place) : this.errorIn(this.#running, reason);
   }
 
   #beat(): void {
@@ -197,26 +292,8 @@ const tooSlow = `The functions of this simulation took longer than ${budgetMs / 
 
 /** Replaces two obscure messages of JavaScript engines with advice. */
 function clarifyErrorMessage(message: string): string {
-  if (/read.?only|not extensible|not configurable|delete property/i.test(message))
-    return "States and messages must not be mutated. Return a new one, such as { ...state, done: true }.";
+  if (/read.?only|not extensible|not configurable|delete property/i.test(message)) return mutationAdvice;
   if (/call stack|too much recursion|stack overflow/i.test(message))
     return "The call stack overflowed. A function may be recursing for ever.";
   return message;
-}
-
-/** Freezes plain data recursively. Throws on anything else, because the checker could not compare it. */
-function deepFreeze<T>(value: T): T {
-  if (typeof value === "function" || typeof value === "bigint" || typeof value === "symbol")
-    throwNotPlainData(typeof value);
-  if (typeof value !== "object" || value === null || Object.isFrozen(value)) return value;
-  const kind: unknown = Object.getPrototypeOf(value);
-  if (kind !== Object.prototype && kind !== Array.prototype && kind !== null)
-    throwNotPlainData((value as object).constructor.name);
-  Object.freeze(value);
-  for (const part of Object.values(value)) deepFreeze(part);
-  return value;
-}
-
-function throwNotPlainData(kind: string): never {
-  throw new Error(`States and messages hold plain data: strings, numbers, arrays and objects. This is a ${kind}.`);
 }

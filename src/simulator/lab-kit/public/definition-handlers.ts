@@ -2,7 +2,7 @@
 import { deepEqual } from "#simulator/kernel/canonical";
 import type { HandlerResult, Protocol } from "#simulator/kernel/protocol";
 import { type AnyConfig, type AnyDefinition, type AnyMessage, type AnyNodeContext, resolve } from "./any-types";
-import type { CallGuard } from "./call-guard";
+import { type CallGuard, callOrReject } from "./call-guard";
 import type { Next } from "../contract/contract";
 import {
   assertSymmetricRequests,
@@ -70,10 +70,7 @@ export function protocolOf(
     init,
     inputs: (state, self) =>
       requests && handlerErrorOf(state) === undefined && !isAwaitingStart(state)
-        ? calls.attempt(
-            () => calls.make("requests", () => requests(state, self, run) ?? []),
-            () => [],
-          )
+        ? callOrReject(calls, "requests", () => calls.freeze(requests(state, self, run) ?? []), [])
         : [],
     on: eventHandler(definition, run, createHandlerRunner(definition, calls, observations)),
     recover: (state, self) =>

@@ -63,6 +63,7 @@ export function labFromDefinition(
     summary,
     simplifications,
     guide: parseGuide(definition.guide ?? ""),
+    messageTypes: Object.keys(definition.onMessage),
     parameters,
     smallest: smallWith(undefined),
     ...(eventually && { liveness: smallWith(liveness?.settings) }),

@@ -5,7 +5,7 @@ import type { NodeId } from "#simulator/kernel/protocol";
 import type { MessageAppearance, NodeSummary, StateField } from "#simulator/views/presenter";
 import { defaultPresenter, describeChanges, describeLoss, formatCompact } from "../default-presenter";
 import type { AnyDefinition, AnyMessage, AnyPresenter } from "./any-types";
-import { type CallGuard, callWithFallback } from "./call-guard";
+import { type CallGuard, callOrReject, callWithFallback } from "./call-guard";
 import type { Field } from "../contract/contract";
 import { handlerErrorOf, reservedFields } from "./definition-handlers";
 import { historyFields } from "./definition-history";
@@ -24,9 +24,9 @@ export function adaptPresenter(
   const hidden = [...reservedFields, ...historyFields(definition)];
   const plain = defaultPresenter<object, AnyMessage, object>(hidden, volatile);
   const statusOf = (state: object, self: NodeId): Omit<NodeSummary, "lines"> =>
-    callWithFallback(calls, () => toStatus(status?.(state, self) ?? ""), { status: failedText });
+    callOrReject(calls, "status", () => toStatus(status?.(state, self) ?? ""), { status: failedText });
   const linesOf = (state: object, self: NodeId): readonly StateField[] =>
-    callWithFallback(calls, () => toStateFields(inspect?.(state, self) ?? {}, volatile), []);
+    callOrReject(calls, "inspect", () => toStateFields(inspect?.(state, self) ?? {}, volatile), []);
   const isNarrated = definition.narration?.[isSingleSystem(definition) ? "request" : "delivered"] !== undefined;
   const { rules = {}, displayNames = {} } = definition;
   return {
@@ -48,7 +48,7 @@ export function adaptPresenter(
         : { ...plain.node(state, self), status: "stopped by an error", damaged: true },
     message: (message) =>
       label
-        ? callWithFallback(calls, () => toMessageAppearance(message, label(message)), {
+        ? callOrReject(calls, "label", () => toMessageAppearance(message, label(message)), {
             term: message.type,
             detail: failedText,
           })

@@ -56,7 +56,10 @@ export function configFactory(definition: AnyDefinition, calls: CallGuard): Conf
   return memoize(({ parameters: settings, off }: Parameters<ConfigOf>[0]) => {
     const count = Number(settings[setting] ?? names.length);
     const nodes = select ? calls.run(() => select.nodes(count, settings)) : names.slice(0, count);
-    return { nodes, settings, rules: switchesOf(off) };
+    const rules = switchesOf(off);
+    if (!calls.catchesErrors) return { nodes, settings, rules };
+    // Every node shares these, so they could otherwise carry state from one to another.
+    return Object.freeze({ nodes: calls.freeze(nodes), settings: calls.freeze(settings), rules: Object.freeze(rules) });
   });
 }
 

@@ -9,8 +9,9 @@ import { anomalyLayer } from "../client-anomalies";
 import type { Measure } from "../lab";
 import { adaptBoard } from "./adapt-board";
 import type { AnyDefinition, AnyLab, AnyMessage, AnyTypes, ConfigOf } from "./any-types";
-import { type CallGuard, callWithFallback, pictureRoundsMax } from "./call-guard";
+import { type CallGuard, callOrReject, callWithFallback, pictureRoundsMax } from "./call-guard";
 import type * as Contract from "../contract/contract";
+import { handlerErrorOf } from "./definition-handlers";
 import { messagesSent } from "./kit-measures";
 import { type AnyWorld, type RecordedRun, PublicTrace, PublicWorld, statesIn, stepBefore, withConfig } from "./traces";
 
@@ -58,7 +59,11 @@ export const adaptPicture =
       if (isObject(drawn) && "root" in drawn) return adaptBoard(drawn, nodes, calls);
       throw new Error("picture() must return a board: draw.board(mark, { description }).");
     };
-    return callWithFallback(calls, () => check(picture(view.states, view)), undefined, pictureRoundsMax);
+    const drawPicture = () => check(picture(view.states, view));
+    // After a handler has thrown, the picture is not to blame.
+    return Object.values(world.nodes).some(({ state }) => handlerErrorOf(state) !== undefined)
+      ? callWithFallback(calls, drawPicture, undefined, pictureRoundsMax)
+      : callOrReject(calls, "picture", drawPicture, undefined, pictureRoundsMax);
   };
 
 const toCell = (cell: Contract.TableCell): Contract.TableCell =>

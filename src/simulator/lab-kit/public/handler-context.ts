@@ -33,7 +33,7 @@ export class HandlerContext implements Context<AnyTypes> {
 
   constructor(node: AnyNodeContext, scope: HandlerScope) {
     this.self = node.self;
-    this.peers = node.peers;
+    this.peers = scope.calls.freeze(node.peers);
     this.nodes = node.nodes;
     this.settings = node.settings;
     this.rules = node.rules;
@@ -105,6 +105,7 @@ export class HandlerContext implements Context<AnyTypes> {
   respond(output: JsonValue = null, client = this.self): void {
     const event = { type: "answer", client, output: this.#scope.calls.freeze(output) } as const;
     this.#add({ type: "record", event });
+    this.#scope.observations.hasResponded = true;
     const { responseSites, sandbox } = this.#scope.observations;
     responseSites?.set(
       event,

@@ -73,6 +73,26 @@ export function oncePerRun<R extends { readonly rules: object }, V>(compute: (ru
   return (run) => getOrInsert(cache, run.rules, () => ({ value: compute(run) })).value;
 }
 
+/** The results whose arguments begin with the path to this node. */
+interface MemoNode<V> {
+  result?: { readonly value: V };
+  children?: Map<unknown, MemoNode<V>>;
+}
+
+const memoizedMax = 1000;
+
+export function memoize<A extends readonly unknown[], V>(compute: (...args: A) => V): (...args: A) => V {
+  let root: MemoNode<V> = {};
+  let size = 0;
+  return (...args) => {
+    let node = root;
+    for (const arg of args) node = getOrInsert((node.children ??= new Map()), arg, (): MemoNode<V> => ({}));
+    if (node.result) return node.result.value;
+    if (++size > memoizedMax) [root, size] = [{}, 0];
+    return (node.result = { value: compute(...args) }).value;
+  };
+}
+
 export { leasesOverlap, trackLease } from "./kit-leases";
 export { clamp, sum } from "#base/numbers";
 export { formatCount, joinList, upperFirst } from "#base/text";

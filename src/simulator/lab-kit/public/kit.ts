@@ -6,14 +6,15 @@ import { validateDefinition } from "./validate-definition";
 import type * as Contract from "../contract/contract";
 import { labFromDefinition } from "./definition-lab";
 import { DeterministicDate, deterministicMath, rejectDynamicRegExp } from "./globals";
-import * as functions from "./kit-functions";
+import { guardDefinition } from "./guard-definition";
+import { type FunctionSites, type ReportAbsent, type ScriptGuards, scriptGuards } from "./script-guards";
+import type { NameSite } from "./outer-state";
 import type { Sandbox, UserCodeObservations, UserLab } from "../user-lab";
 import { type ProtocolSource, withRuleSources } from "./rule-source";
 import { SourceError, type SourceFile } from "../source-error";
 
 /** The names that a compiled file expects in its scope (`lab-kit/compiler/compile.ts`). */
-export interface ScriptScope {
-  readonly kit: typeof Contract;
+export interface ScriptScope extends ScriptGuards {
   readonly $loop: UserCodeGuard["loop"];
   readonly $each: UserCodeGuard["each"];
   readonly $call: UserCodeGuard["call"];
@@ -22,13 +23,20 @@ export interface ScriptScope {
   readonly RegExp: typeof rejectDynamicRegExp;
 }
 
+/** What a sandbox needs besides, because it builds a scope of its own. */
+interface HostScope extends ScriptScope {
+  readonly define: (definition: AnyDefinition, sites: FunctionSites) => Contract.Simulation;
+  readonly reportAbsent: ReportAbsent;
+  readonly reportChange: (site: NameSite) => void;
+}
+
 /**
  * A compiled file. It requests its scope, giving its files and its rules' code, and returns its default export. A
  * sandbox passes every call through `enter`, because the engine calls some functions, such as a cue's, unguarded.
  */
 export interface CompiledScript {
   (
-    scopeFor: (files: readonly SourceFile[], source: ProtocolSource) => ScriptScope,
+    scopeFor: (files: readonly SourceFile[], source: ProtocolSource) => HostScope,
     enter?: UserCodeGuard["enter"],
   ): unknown;
   /** Absent if the code is trusted, and runs directly. */
@@ -41,11 +49,23 @@ export function loadUserLab(id: string, script: CompiledScript, watch?: Watchdog
   const defined = new Set<unknown>();
   const protocol = (definition: AnyDefinition, source: ProtocolSource): Contract.Simulation => {
     validateDefinition(definition);
-    const observations: UserCodeObservations = { responseSites: new WeakMap(), sandbox: script.sandbox };
+    const observations: UserCodeObservations = {
+      responseSites: new WeakMap(),
+      evaluated: new Set(),
+      sandbox: script.sandbox,
+    };
+    const { unreadFields, strayValue } = source.spelling ?? {};
+    if (strayValue) calls.reject(new SourceError(strayValue.reason, strayValue.place));
+    const guarded = guardDefinition(definition, calls, observations, new Set(unreadFields));
     const lab: UserLab = {
-      ...withRuleSources(labFromDefinition(definition, id, calls, observations), source),
+      ...withRuleSources(labFromDefinition(guarded, id, calls, observations), source),
       thrown: () => calls.thrown,
       halted: () => calls.halted,
+      defect: () => calls.defect,
+      errorIn: (name, reason) => new SourceError(reason, calls.positionOf(name)),
+      hasEvaluated: (invariant) => observations.evaluated?.has(`invariants.${invariant}.holds`) === true,
+      hasResponded: () => observations.hasResponded === true,
+      changeCount: () => observations.changes ?? 0,
       warning: () => calls.warning,
       goalError: () => observations.goalError,
       readClock: () => observations.readClock === true,
@@ -57,9 +77,18 @@ export function loadUserLab(id: string, script: CompiledScript, watch?: Watchdog
   const exported = calls.run(() =>
     script((files, source) => {
       calls.files = files;
-      const define = (definition: AnyDefinition): Contract.Simulation => protocol(definition, source);
+      const define: HostScope["define"] = (definition, sites) => {
+        calls.sites = sites;
+        return protocol(definition, source);
+      };
+      const { reportAbsent, reportChange } = calls;
+      const guards = scriptGuards(define as Parameters<typeof scriptGuards>[0], reportAbsent);
+      calls.outer = guards.$outer;
       return {
-        kit: { ...functions, protocol: define as typeof Contract.protocol },
+        ...guards,
+        define,
+        reportAbsent,
+        reportChange,
         $loop: calls.loop,
         $each: calls.each,
         $call: calls.call,
@@ -74,6 +103,7 @@ export function loadUserLab(id: string, script: CompiledScript, watch?: Watchdog
   const lab = exported as UserLab;
   const [problem] = scenarioProblems(lab);
   if (problem !== undefined) throw new SourceError(problem);
+  if (calls.halted) throw calls.halted;
   if (calls.thrown) throw calls.thrown;
   return lab;
 }

@@ -30,6 +30,8 @@ export class Bridge {
   #thrown: unknown;
   /** The size of the value that is being decoded. */
   #size = 0;
+  /** The outermost field that is being decoded. */
+  #field: string | undefined;
 
   constructor(callGuest: (request: string) => string) {
     this.#callGuest = callGuest;
@@ -130,12 +132,15 @@ export class Bridge {
 
   #receive(encoded: unknown): unknown {
     this.#size = 0;
+    this.#field = undefined;
     return this.#decode(encoded);
   }
 
   #count(size: number): void {
     this.#size += size;
-    if (this.#size > sizeMax) throw new Error("This function returned or sent too much data.");
+    if (this.#size <= sizeMax) return;
+    const where = this.#field === undefined ? "" : `, in “${printable(this.#field)}”`;
+    throw new Error(`It returned or sent too much data${where}. The limit is ${sizeMax.toLocaleString("en")} values.`);
   }
 
   #decode(value: unknown): unknown {
@@ -161,7 +166,12 @@ export class Bridge {
         return this.#wrapperOf(Number(content));
       case Tag.record: {
         const fields: Fields = {};
-        for (const [key, field] of Object.entries(content as object)) fields[checkedText(key)] = this.#decode(field);
+        const enclosing = this.#field;
+        for (const [key, field] of Object.entries(content as object)) {
+          this.#field = enclosing ?? key;
+          fields[checkedText(key)] = this.#decode(field);
+        }
+        this.#field = enclosing;
         return fields;
       }
       default:

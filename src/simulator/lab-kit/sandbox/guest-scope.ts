@@ -3,18 +3,24 @@ import { isObject } from "#base/json";
 import { mapValues } from "#base/maps";
 import { countIterations, DeterministicDate, deterministicMath, rejectDynamicRegExp } from "../public/globals";
 import type { ScriptScope } from "../public/kit";
-import * as functions from "../public/kit-functions";
+import { type ReportAbsent, scriptGuards } from "../public/script-guards";
 import type { HostServices } from "./wire";
 
 /** A call to the host is slow, so iterations and calls are reported in batches. */
 const batch = 1024;
 let rounds = 0;
 let calls = 0;
+/** The absent fields that this call has already reported. */
+const reported = new Set<string>();
+
+/** Call this as each function ends. It tells the host of any change to the state outside the nodes. */
+export let reportOuterChange = (): void => {};
 
 /** Call this as each function starts, so that a replay stops at the same line. */
 export function resetCounters(): void {
   rounds = 0;
   calls = 0;
+  reported.clear();
 }
 
 export function scopeWith(host: HostServices): ScriptScope {
@@ -23,8 +29,17 @@ export function scopeWith(host: HostServices): ScriptScope {
     if (++rounds % batch === 0) host.countRounds(line, batch);
     return true;
   };
+  const reportAbsent: ReportAbsent = (site) => {
+    if (!reported.has(site[0])) host.reportAbsent(site);
+    reported.add(site[0]);
+  };
+  const guards = scriptGuards(host.protocol, reportAbsent, host.cue);
+  reportOuterChange = () => {
+    const site = guards.$outer.findChange();
+    if (site) host.reportChange(site);
+  };
   return {
-    kit: { ...functions, cue: host.cue, protocol: host.protocol as ScriptScope["kit"]["protocol"] },
+    ...guards,
     $loop,
     $each: (line, list) => countIterations(list, () => $loop(line)),
     $call: (line) => {

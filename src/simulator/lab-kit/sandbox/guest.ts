@@ -1,7 +1,9 @@
 // Runs inside QuickJS, beside the user's code, which can tamper with it. No guarantee may depend on this file.
-import type { CompiledScript } from "../public/kit";
+import type { ScriptScope } from "../public/kit";
 import { unknownRules } from "../public/unknown-rules";
-import { resetCounters, scopeWith } from "./guest-scope";
+import { describeThrown } from "../public/globals";
+import { describeCycle } from "../public/plain-data";
+import { reportOuterChange, resetCounters, scopeWith } from "./guest-scope";
 import { type HostServices, isOrdinaryNumber, numberText, scriptId, type Shape, Tag } from "./wire";
 
 type Callable = (...args: unknown[]) => unknown;
@@ -66,6 +68,16 @@ function encode(value: unknown): unknown {
   }
 }
 
+/** Like `encode`, but names the field that makes a value endless. */
+function encodeWhole(value: unknown): unknown {
+  try {
+    return encode(value);
+  } catch (error) {
+    const cycle = describeCycle(value);
+    throw cycle === undefined ? error : new Error(cycle);
+  }
+}
+
 function encodeObject(value: object): unknown {
   const id = idOf(value);
   if (id !== undefined && id >= firstId) return [Tag.lent, id];
@@ -104,7 +116,7 @@ function decode(value: unknown): unknown {
 }
 
 function ask(id: number | undefined, member: string | null, args: readonly unknown[]): unknown {
-  const reply = JSON.parse(askHost(JSON.stringify([id, member, args.map(encode)]))) as [boolean, unknown];
+  const reply = JSON.parse(askHost(JSON.stringify([id, member, args.map(encodeWhole)]))) as [boolean, unknown];
   if (reply[0]) return decode(reply[1]);
   const error = new Error(reply[1] as string);
   hostErrors.add(error);
@@ -151,7 +163,7 @@ function prototypeFor(shape: Shape | number): object {
 }
 
 function describe(error: unknown): unknown[] {
-  const { message, stack } = error instanceof Error ? error : new Error(String(error));
+  const { message, stack } = error instanceof Error ? error : new Error(describeThrown(error));
   return [false, message, stack, hostErrors.has(error as object)];
 }
 
@@ -166,13 +178,15 @@ export function serve(request: string): string {
   const given = args.map(decode);
   resetCounters();
   try {
-    return JSON.stringify([true, encode((ownFunctions[id] as Callable)(...given))]);
+    const result = (ownFunctions[id] as Callable)(...given);
+    reportOuterChange();
+    return JSON.stringify([true, encodeWhole(result)]);
   } catch (error) {
     return JSON.stringify(describe(error));
   }
 }
 
-export function setScript(script: CompiledScript): void {
+export function setScript(script: (scopeFor: (files: unknown, source: unknown) => ScriptScope) => unknown): void {
   ownFunctions[scriptId] = (host) => {
     const { servicesFor } = host as { readonly servicesFor: (...args: unknown[]) => HostServices };
     return script((files, source) => scopeWith(servicesFor(files, source)));

@@ -39,12 +39,21 @@ export async function createSandboxedScript(image: MachineImage, code: string): 
     const servicesFor = (...args: Parameters<ScopeFor>): HostServices => {
       if (hasStarted) throw new Error("The simulation asked for something that it was not given.");
       hasStarted = true;
-      const { kit, $loop, $call } = scopeFor(...args);
-      const protocol: HostServices["protocol"] = (definition) => {
-        const lab = kit.protocol(definition);
+      const { kit, define, reportAbsent, reportChange, $loop, $call } = scopeFor(...args);
+      const protocol: HostServices["protocol"] = (definition, sites) => {
+        const lab = define(definition as Parameters<typeof define>[0], sites);
         return { title: lab.title, index: labs.push(lab) - 1 };
       };
-      return { protocol, cue: kit.cue, countRounds: $loop, countCalls: $call, formats, log: createLog() };
+      return {
+        protocol,
+        reportAbsent,
+        reportChange,
+        cue: kit.cue,
+        countRounds: $loop,
+        countCalls: $call,
+        formats,
+        log: createLog(),
+      };
     };
     const start = (): unknown => bridge.call(scriptId, [{ servicesFor }]);
     try {

@@ -1,12 +1,20 @@
 // What crosses the sandbox's boundary: JSON text, and nothing else. The *host* is our program; the *guest* is QuickJS.
 import type * as Contract from "../contract/contract";
+import type { NameSite } from "../public/outer-state";
+import type { FunctionSites, ReportAbsent } from "../public/script-guards";
 
 /** The id of the guest's function that runs the compiled simulation. */
 export const scriptId = -1;
 
 /** What the host lends to a simulation as it starts. */
 export interface HostServices {
-  readonly protocol: (definition: Contract.Definition<Contract.Types>) => Contract.Simulation & { index: number };
+  readonly protocol: (
+    definition: Contract.Definition<Contract.Types>,
+    sites: FunctionSites,
+  ) => Contract.Simulation & { index: number };
+  readonly reportAbsent: ReportAbsent;
+  /** Receives a variable outside the nodes that has changed. */
+  readonly reportChange: (site: NameSite) => void;
   /** A cue is tried on every possible action, so it runs in the host. */
   readonly cue: typeof Contract.cue;
   /** These throw once a call from the engine has had too many loop iterations or function calls. */

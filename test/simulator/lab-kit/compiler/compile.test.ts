@@ -1,6 +1,7 @@
 // Compiling a user's file: errors carry line numbers, loops are guarded and imports stay inside the folder.
 import { Script } from "node:vm";
 import { describe, expect, it } from "vitest";
+import { scriptGuards } from "#simulator/lab-kit/public/script-guards";
 import { compiled, template } from "#test/support/own-lab";
 
 const ring = template("two-phase-commit");
@@ -17,6 +18,14 @@ function told(text: string, at: string): string {
   }
   return "nothing";
 }
+
+const nothing = (): true => true;
+const surround = () => ({
+  ...scriptGuards(() => ({ title: "" }), nothing),
+  $loop: nothing,
+  $call: nothing,
+  $each: (_: number, list: unknown) => list,
+});
 
 describe("syntax errors", () => {
   it.each([
@@ -88,8 +97,6 @@ function* rounds(n: number) { for (const one of [1, 2, 3]) if (one < n) yield on
 class Kept { constructor(readonly a: number) {} get twice() { return this.a * 2; } plus = (b: number) => this.a + b; }
 const kept = new Kept(4);
 export default [arrow(1), object().a, nested(1)(2), pair(3), [...rounds(3)], kept.twice, kept.plus(1)];`;
-    const nothing = (): true => true;
-    const surround = () => ({ $loop: nothing, $call: nothing, $each: (_: number, list: unknown) => list });
     const script = new Script(compiled({ "a.lab.ts": text })).runInThisContext() as (given: unknown) => unknown;
     expect(script(surround)).toEqual([1, 1, 2, [3, 6], [1, 2], 8, 5]);
   });
@@ -98,7 +105,7 @@ export default [arrow(1), object().a, nested(1)(2), pair(3), [...rounds(3)], kep
 describe("valid TypeScript", () => {
   function valueOf(text: string, others: Readonly<Record<string, string>> = {}): unknown {
     const script = new Script(compiled({ "a.lab.ts": text, ...others })).runInThisContext();
-    return script(() => ({ $loop: () => true, $call: () => true, $each: (_: number, list: unknown) => list }));
+    return script(surround);
   }
 
   it.each([

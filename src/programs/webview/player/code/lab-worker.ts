@@ -13,8 +13,11 @@ export { runBundle } from "#simulations/bundle";
 export { asCopyOf, likelyOriginal } from "#simulator/lab-kit/copies";
 
 /** Creates a workspace simulation whose functions are aborted if they take too long, for use while the user waits. */
-export const timeLimitedLab = (id: string, script: CompiledScript, onHalt?: (error: Error) => void): UserLab =>
-  loadUserLab(id, script, { clock: () => performance.now(), onHalt });
+export const timeLimitedLab = (
+  id: string,
+  script: CompiledScript,
+  onHalt?: (error: Error, hasHung: boolean) => void,
+): UserLab => loadUserLab(id, script, { clock: () => performance.now(), onHalt });
 
 export const runTrial = (id: string, script: CompiledScript): void =>
   runAndReportTrial(() => timeLimitedLab(id, script), script.sandbox);

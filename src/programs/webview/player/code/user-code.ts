@@ -23,7 +23,11 @@ export interface UserLabPort {
 /** The part of the engine used here, and the engine's source text for workers. */
 interface Engine {
   readonly text: string;
-  readonly timeLimitedLab: (id: string, script: CompiledScript, onHalt: (error: Error) => void) => UserLab;
+  readonly timeLimitedLab: (
+    id: string,
+    script: CompiledScript,
+    onHalt: (error: Error, hasHung: boolean) => void,
+  ) => UserLab;
 }
 
 /** The exports of sandbox.js (`lab-kit/sandbox/bundle.ts`). */
@@ -78,7 +82,7 @@ export async function runUserCode(own: UserLabCode, engine: Engine, port: UserLa
   const report = (found: UserLabProblem | undefined): void => port.ran?.({ lab, version, problem: found ?? null });
   report(problem);
   if (kind === "fails") throw new Error(describeProblem(problem));
-  return engine.timeLimitedLab(lab, await scriptOf(own), (error) => report(toTrialProblem(error, true)));
+  return engine.timeLimitedLab(lab, await scriptOf(own), (error, hasHung) => report(toTrialProblem(error, hasHung)));
 }
 
 export function describeProblem(problem: UserLabProblem | undefined): string {

@@ -1,0 +1,118 @@
+// Wraps the handlers and properties in a user's definition, so that a result which would make a verdict meaningless is
+// noticed. The checker caches these calls, so none of this is in its inner loop.
+import { isObject } from "#base/json";
+import { deepEqual } from "#simulator/kernel/canonical";
+import type { UserCodeObservations } from "../user-lab";
+import type { AnyDefinition } from "./any-types";
+import type { UserCodeGuard } from "./call-guard";
+
+type Callable = (...args: unknown[]) => unknown;
+type Wrapper = (name: string, call: Callable) => Callable;
+
+/** Returns a copy of an object in which the functions that `wrappers` names are wrapped. */
+function wrapFunctions<T extends object>(owner: T, prefix: string, wrappers: Readonly<Record<string, Wrapper>>): T {
+  const wrapped = Object.entries(wrappers).flatMap(([key, wrap]) => {
+    const call = (owner as Readonly<Record<string, unknown>>)[key];
+    return typeof call === "function" ? [[key, wrap(prefix + key, (...args) => call.apply(owner, args))] as const] : [];
+  });
+  return { ...owner, ...Object.fromEntries(wrapped) };
+}
+
+const wrapAll = <T extends object>(owner: T, prefix: string, wrap: Wrapper): T =>
+  wrapFunctions(owner, prefix, Object.fromEntries(Object.keys(owner).map((key) => [key, wrap])));
+
+function describeValue(value: unknown): string {
+  if (value === undefined) return "nothing";
+  if (Array.isArray(value)) return "an array";
+  if (typeof value === "function") return "a function";
+  return isObject(value) ? "an object" : typeof value === "string" ? "a string" : String(value as number);
+}
+
+/** Returns whether two names differ only in case, or by one letter that is added, replaced or transposed. */
+function isNearMiss(one: string, other: string): boolean {
+  const [a, b] = [one.toLowerCase(), other.toLowerCase()];
+  let at = 0;
+  while (at < a.length && a[at] === b[at]) at++;
+  const hasSameRest = (inA: number, inB: number): boolean => a.slice(at + inA) === b.slice(at + inB);
+  const isTransposed = a[at] === b[at + 1] && a[at + 1] === b[at] && hasSameRest(2, 2);
+  return a.length > 2 && (hasSameRest(1, 1) || hasSameRest(1, 0) || hasSameRest(0, 1) || isTransposed);
+}
+
+/** `unreadFields` are the keys that the simulation's source writes but never reads. */
+export function guardDefinition(
+  definition: AnyDefinition,
+  calls: UserCodeGuard,
+  observations: UserCodeObservations,
+  unreadFields: ReadonlySet<string>,
+): AnyDefinition {
+  const named: Wrapper =
+    (name, call) =>
+    (...args) =>
+      calls.runAs(name, () => call(...args));
+  const asState = (name: string, state: unknown): Readonly<Record<string, unknown>> => {
+    if (isObject(state)) return state;
+    throw calls.reject(calls.errorIn(name, `It must return the node's state, but returned ${describeValue(state)}.`));
+  };
+  const init: Wrapper =
+    (name, call) =>
+    (...args) =>
+      asState(name, named(name, call)(...args));
+  const handler: Wrapper =
+    (name, call) =>
+    (...args) => {
+      const before = args[0] as object;
+      const result = calls.runAs(name, () => call(...args));
+      if (result === undefined || result === null || result === before) return result;
+      // This finds a state that contains itself, before anything compares it.
+      const after = calls.freezeAs(name, asState(name, result));
+      if (!deepEqual(before, after)) observations.changes = (observations.changes ?? 0) + 1;
+      for (const field in after) {
+        if (field in before || !unreadFields.has(field)) continue;
+        const meant = Object.keys(before).find((known) => isNearMiss(field, known));
+        if (meant)
+          calls.reject(calls.errorIn(name, `It sets “${field}”, which nothing reads. Did you mean “${meant}”?`));
+      }
+      return after;
+    };
+  const predicate: Wrapper =
+    (name, call) =>
+    (...args) => {
+      observations.evaluated?.add(name);
+      const result = calls.runAs(name, () => call(...args));
+      if (typeof result === "boolean") return result;
+      calls.reject(calls.errorIn(name, `It must return true or false, but returned ${describeValue(result)}.`), name);
+      return result;
+    };
+  // The engine shares its list of events, so the author's function gets a copy that it may sort.
+  const history: Wrapper = (name, call) => (events) => predicate(name, call)((events as object[]).map(calls.freeze));
+  const properties = <P extends object>(group: string, all: Readonly<Record<string, P>>) =>
+    Object.fromEntries(
+      Object.entries(all).map(([id, property]) => [
+        id,
+        wrapFunctions(property, `${group}.${id}.`, {
+          holds: predicate,
+          applies: predicate,
+          exercised: predicate,
+          also: predicate,
+          history,
+        }),
+      ]),
+    );
+  const { onMessage, invariants, reachable, eventually, historyVariables } = definition;
+  return {
+    ...wrapFunctions(definition, "", {
+      init,
+      onStart: handler,
+      onRequest: handler,
+      onTimer: handler,
+      requests: named,
+      onCrash: named,
+      project: named,
+    }),
+    onMessage: wrapAll(onMessage, "onMessage.", handler),
+    invariants: properties("invariants", invariants),
+    ...(reachable && { reachable: properties("reachable", reachable) }),
+    ...(eventually && { eventually: properties("eventually", eventually) }),
+    ...(historyVariables && { historyVariables: wrapAll(historyVariables, "historyVariables.", named) }),
+  };
+}

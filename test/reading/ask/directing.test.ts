@@ -123,15 +123,21 @@ describe("a directed run", () => {
     expect((await converse(["```run\nrequest Oslo tea\ndeliver\nhe"], { ending: "broken" })).saved).toBeUndefined();
   });
 
-  it("that the simulator gives up on goes back for repair, and a simulation that fails is not offered", async () => {
+  it("is not blamed if the simulator fails, and a question is sent without what cannot be described", async () => {
     const failing = (kind: string): Simulator =>
       new Simulator(
         (lab, request) => (request.kind === kind ? Promise.reject(new Error("Too slow.")) : director(lab, request)),
         async () => false,
       );
     expect((await converse([chosen, "No."], { simulator: failing("play") })).requests[1]).toMatch(
-      /Too slow[^]*repaired/,
+      /^That simulation is not available. Answer in words/,
     );
+    const body = `Why?\n\n${askedFence(paxos, { lab: "paxos", scenario: "tea-or-coffee", step: 5 })}`;
+    const [told, untold] = await Promise.all(
+      [shared, failing("tell")].map((simulator) => converse(["No."], { simulator, body })),
+    );
+    expect(told?.requests[0]).toContain("<run>");
+    expect(untold?.requests[0]).not.toContain("<run>");
     expect((await converse(["No."], { simulator: failing("describe") })).requests[0]).not.toContain("paxos");
   });
 

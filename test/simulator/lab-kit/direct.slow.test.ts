@@ -68,7 +68,7 @@ describe("a script", () => {
       "off depCheck; hold W1 > E1; request Alice put photo; deliver; request Alice put album; deliver; request Bob get album; deliver; request Bob get photo; deliver",
       /violates the property causal.*\n.*violates the property observed/,
     ],
-    ["an order that matches nothing", paxos, "hold Accept; request Oslo tea", /Line 1, “hold Accept”, matched no/],
+    ["an order that matches nothing", paxos, "hold Success; request Oslo tea", /Line 1, “hold Success”, matched no/],
   ])("plays %s", (_, lab, script, outcome) => {
     const { text, run } = play(lab, script);
     expect(text).toMatch(outcome);

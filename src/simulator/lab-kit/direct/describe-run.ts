@@ -25,16 +25,28 @@ import { continuesLinkChange } from "./link-changes";
 
 type LabRun = Pick<LabPosition, "lab" | "run">;
 
-/** Returns a node's status and fields, as the picture has them. Conditions in a script are matched against these. */
-export function nodeFacts({ presenter }: Lab, world: World, node: NodeId): readonly string[] {
-  const { status, lines } = presenter.node(world.nodes[node]?.state, node);
-  const fields = lines.map(({ label, value }) => `${presenter.word(label)} = ${presenter.word(value)}`);
+/** Returns a node's status as the picture has it, after “down” or “paused” if it has stopped. */
+export function nodeStatuses({ presenter }: Lab, world: World, node: NodeId): readonly string[] {
   const stopped = nodeStatus(world, node) === "up" ? "" : nodeStatus(world, node);
-  return [stopped, status, ...fields].filter(Boolean).map((text) => applyVocabulary(text, presenter));
+  const { status } = presenter.node(world.nodes[node]?.state, node);
+  return [stopped, status].filter(Boolean).map((text) => applyVocabulary(text, presenter));
 }
 
-export const nodeLine = (lab: Lab, world: World, node: NodeId): string =>
-  `${lab.presenter.word(node)}: ${nodeFacts(lab, world, node).join("; ")}`;
+export interface NodeField {
+  readonly label: string;
+  readonly value: string;
+}
+
+export function nodeFields({ presenter }: Lab, world: World, node: NodeId): readonly NodeField[] {
+  const shown = (text: string): string => applyVocabulary(presenter.word(text), presenter);
+  const { lines } = presenter.node(world.nodes[node]?.state, node);
+  return lines.map(({ label, value }) => ({ label: shown(label), value: shown(value) }));
+}
+
+export function nodeLine(lab: Lab, world: World, node: NodeId): string {
+  const fields = nodeFields(lab, world, node).map(({ label, value }) => `${label} = ${value}`);
+  return `${lab.presenter.word(node)}: ${[...nodeStatuses(lab, world, node), ...fields].join("; ")}`;
+}
 
 export function messageType({ presenter }: Lab, message: unknown): string {
   const type = (message as { readonly type?: unknown } | null)?.type;

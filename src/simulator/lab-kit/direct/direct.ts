@@ -56,13 +56,16 @@ function play(
   let current: Line | undefined;
   try {
     const lines = parseScript(script);
-    performance = new Performance(scriptStart(lab, lines, onScreen && positionOf(lab, onScreen)));
+    performance = new Performance(scriptStart(lab, lines, onScreen && positionOf(lab, onScreen)), tick);
     tick();
     for (current of lines) if (!isSetupLine(current)) performance.follow(current);
-    current = undefined;
-    const { turn, idleLines } = performance;
+    const { turn, idleOrders } = performance;
+    current = idleOrders.find(({ isUnderstood }) => !isUnderstood)?.line;
+    if (current) throw new MoveError("No message has that type and those details. Correct the line, or remove it.");
     if (turn.cursor === 0) throw new MoveError("The script makes nothing happen.");
-    const warnings = idleLines.map(({ number, text }) => `Line ${number}, “${text}”, matched no message.`);
+    const warnings = idleOrders.flatMap(({ line: { number, text, verb } }) =>
+      verb === "release" ? [] : `Line ${number}, “${text}”, matched no message.`,
+    );
     const text = [describeRun(turn), ...requestsByNode(turn), ...warnings].join("\n");
     return { text, run: savedRunOf(turn), stepCount: turn.cursor };
   } catch (error) {
@@ -73,7 +76,7 @@ function play(
   }
 }
 
-/** `tick` is called whenever a bounded stretch of work is done. All of a script's moves are one such stretch. */
+/** `tick` is called whenever a bounded stretch of work is done. */
 export function direct(original: Lab, request: DirectorRequest, tick: () => void): DirectorResult {
   const lab = withCast(original, request.casts);
   const { title } = lab;

@@ -10,12 +10,17 @@ import { worldAt } from "../lab-play";
 import { moveName, namesOf, requestWords } from "../moves/move-names";
 import { isPossible, type LabPosition, moveLabel, moveOf, offeredRequests } from "../moves/moves";
 import { allMoves, healingMoves, holdMoves, oneWayMoves, partitionMoves, playFaults } from "../moves/offers";
-import { arrow, hasWords, MoveError, readAmount, readMessages, readNodeAnd, readNodes, readTime } from "./patterns";
+import { arrow, MoveError, readAmount, readMessages, readNodeAnd, readNodes, readTime } from "./patterns";
+import { hasSameWords, says } from "./words";
 
-/** Removes the characters that some shell would interpret between double quotes. Names are compared without them. */
+/** Removes the characters that some shell would interpret between double quotes. */
 export const shellSafe = (text: string): string => text.replaceAll(/["“”`$\\!%]/g, "").trim();
 
-const normalise = (text: string): string => shellSafe(text).toLowerCase();
+const normalise = (text: string): string =>
+  text
+    .replaceAll(/["“”`]/g, "")
+    .trim()
+    .toLowerCase();
 
 /** Returns every possible move, including those that the panel does not offer in this simulation. */
 function possibleMoves(at: LabPosition): readonly Move[] {
@@ -49,17 +54,22 @@ export function requestsOf(at: LabPosition, node: NodeId): readonly object[] {
   return uniqueBy([...offeredRequests(at, node), ...(accepted as object[])], (request) => canonicalJson(request));
 }
 
-/** Finds a request by some of its fields, by some of their words, or by its label. */
+/** Finds a request by some of its fields, by their values, or by a phrase in its label. */
 function findRequest(at: LabPosition, node: NodeId, words: string): object | undefined {
   const { presenter } = at.lab;
   const requests = requestsOf(at, node);
   const parts = words.split(/\s+/).filter(Boolean);
   const hasPart = (request: object, part: string): boolean =>
-    requestWords(request).some((word) => hasWords(word, part) || hasWords(presenter.word(word), part));
+    requestWords(request).some((word) => {
+      const [, name = "", value = word] = /^([^=]*=)(.*)$/.exec(word) ?? [];
+      return [value, presenter.word(value)].some(
+        (shown) => hasSameWords(shown, part) || hasSameWords(name + shown, part),
+      );
+    });
   return (
     requests.find((one) => parts.every((part) => requestWords(one).includes(part))) ??
     requests.find((one) => parts.every((part) => hasPart(one, part))) ??
-    requests.find((one) => hasWords(formatPhrase(presenter.request(one, node).command, presenter), words))
+    requests.find((one) => says(formatPhrase(presenter.request(one, node).command, presenter), words))
   );
 }
 
@@ -81,6 +91,7 @@ function readShortMove(at: LabPosition, text: string): Move | undefined {
     }
     case "split": {
       const sides = rest.split("|").map((side) => readNodes(at, side));
+      if (new Set(sides.flat()).size < sides.flat().length) throw new MoveError("A node can be on only one side.");
       return {
         kind: "cut",
         links: links.filter(([a, b]) => sides.some((side) => side.includes(a) !== side.includes(b))),
@@ -104,7 +115,8 @@ function readShortMove(at: LabPosition, text: string): Move | undefined {
     }
     case "timeout": {
       const [node, name] = readNodeAnd(at, rest);
-      const armed = timers.find((one) => one.node === node && hasWords(one.timer, name));
+      const [armed, another] = timers.filter((one) => one.node === node && (name === "" || says(one.timer, name)));
+      if (another) throw new MoveError(`That could be “${armed?.timer}” or “${another.timer}”.`);
       return armed && { kind: "timer", node, timer: armed.timer };
     }
     case "skew":
@@ -154,9 +166,10 @@ function suggestions(at: LabPosition, moves: readonly Move[], text: string): str
 export function findMove(at: LabPosition, text: string): Move {
   const moves = possibleMoves(at);
   const wanted = normalise(text);
+  // The terminal prints names in their shell-safe form.
+  const isWanted = (name: string): boolean => [name, shellSafe(name)].map(normalise).includes(wanted);
   const named =
-    moves.find((move) => normalise(moveName(at, move)) === wanted) ??
-    moves.find((move) => namesOf(at, move).some((name) => normalise(name) === wanted));
+    moves.find((move) => isWanted(moveName(at, move))) ?? moves.find((move) => namesOf(at, move).some(isWanted));
   if (named) return named;
   let reason = "";
   try {

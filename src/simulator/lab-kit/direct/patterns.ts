@@ -1,36 +1,15 @@
 // Reads the parts of a move or a script's line: nodes, messages and conditions. Nothing in them is evaluated.
+import { formatCount } from "#base/text";
 import type { NodeId } from "#simulator/kernel/protocol";
 import type { Packet } from "#simulator/kernel/world";
 import { worldAt } from "../lab-play";
+import { dataText } from "../moves/move-names";
 import type { LabPosition } from "../moves/moves";
-import { messageContents, messageType, nodeFacts, stepSentence } from "./describe-run";
+import { messageContents, messageType, type NodeField, nodeFields, nodeStatuses, stepSentence } from "./describe-run";
+import { hasSameWords, inUnit, parseAmount, says, wordsOf } from "./words";
 
 /** Says why a move or a line cannot be played, to the person or the model that wrote it. */
 export class MoveError extends Error {}
-
-/** Numbers stay whole, so that “1” is not found in “1.2”. */
-const wordsOf = (text: string): readonly string[] =>
-  text.toLowerCase().match(/\d+(?:\.\d+)+|[\p{L}\p{N}]+|[^\s\p{P}=`<>|]/gu) ?? [];
-
-/** Returns whether the text has these words in this order. Others may come between them. */
-export function hasWords(text: string, wanted: string): boolean {
-  const words = wordsOf(text);
-  let from = 0;
-  return wordsOf(wanted).every((word) => (from = words.indexOf(word, from) + 1) > 0);
-}
-
-const negations = ["no", "not", "never", "cannot"];
-
-/** Like `hasWords`, except that “has not voted” does not say “voted”. */
-function says(text: string, wanted: string): boolean {
-  const unwanted = negations.filter((word) => !wordsOf(wanted).includes(word));
-  const affirmed = text.split(/[.:;] |, (?:and|but|so) /).flatMap((clause) => {
-    const words = wordsOf(clause);
-    const negation = words.findIndex((word) => unwanted.includes(word));
-    return negation < 0 ? words : words.slice(0, negation);
-  });
-  return hasWords(affirmed.join(" "), wanted);
-}
 
 /** Splits off the nodes that a text begins with, by their ids or by the names that the reader sees. */
 export function leadingNodes({ lab, run }: LabPosition, text: string, most = Infinity): [NodeId[], rest: string] {
@@ -58,6 +37,7 @@ const noSuchNode = ({ lab, run }: LabPosition, text: string): MoveError =>
 export function readNodes(at: LabPosition, text: string): readonly NodeId[] {
   const [nodes, rest] = leadingNodes(at, text);
   if (rest || nodes.length === 0) throw noSuchNode(at, rest);
+  if (new Set(nodes).size < nodes.length) throw new MoveError(`“${text.trim()}” names a node twice.`);
   return nodes;
 }
 
@@ -69,76 +49,187 @@ export function readNodeAnd(at: LabPosition, text: string): readonly [NodeId, re
 
 const amountMax = 1e6;
 
-export function readAmount(text: string): number {
-  const amount = Number.parseFloat(text.replace("−", "-"));
-  if (!(Math.abs(amount) < amountMax)) throw new MoveError(`“${text}” is not an amount, or is too large.`);
+/** A bare number is taken to have `unit`. */
+export function readAmount(text: string, unit = ""): number {
+  const written = parseAmount(text);
+  const amount = written && inUnit(written, unit);
+  if (amount === undefined)
+    throw new MoveError(`“${text}” is not a number${unit ? ", alone or with ms, s, min or h" : " without a unit"}.`);
+  if (Math.abs(amount) >= amountMax) throw new MoveError(`“${text}” is too large.`);
   return amount;
 }
 
-const unitsInMs: readonly (readonly [name: RegExp, ms: number])[] = [
-  [/^(?:[µμu]s|microseconds?)$/, 0.001],
-  [/^(?:ms|milliseconds?)$/, 1],
-  [/^(?:s|secs?|seconds?)$/, 1000],
-  [/^(?:mins?|minutes?)$/, 60_000],
-  [/^(?:h|hours?)$/, 3_600_000],
-];
-
-const unitOf = (time: string): number | undefined =>
-  unitsInMs.find(([name]) => name.test(/\p{L}+$/u.exec(time.trim())?.[0] ?? ""))?.[1];
-
 /** Returns a time in the simulation's unit, which is also that of a bare number. */
-export function readTime({ lab }: LabPosition, text: string): number {
-  const written = unitOf(text);
-  const own = unitOf(lab.presenter.time(1));
-  const time = readAmount(text) * (written && own ? written / own : 1);
-  if (Math.abs(time) >= amountMax) throw new MoveError(`“${text}” is too long a time.`);
-  return time;
+export const readTime = ({ lab }: LabPosition, text: string): number =>
+  readAmount(text, parseAmount(lab.presenter.time(1))?.unit);
+
+interface Comparison {
+  readonly label: string;
+  readonly operator: string;
+  readonly wanted: string;
+}
+
+const operatorPattern = "==|!=|<=|>=|[=≠<>≤≥]";
+const synonyms: Readonly<Record<string, string>> = { "==": "=", "≠": "!=", "≤": "<=", "≥": ">=" };
+
+function parseComparison(text: string): Comparison | undefined {
+  const [, label, operator = "", wanted = ""] = new RegExp(`^(.+?)(${operatorPattern})(.*)$`).exec(text) ?? [];
+  if (label === undefined) return undefined;
+  if (wordsOf(wanted).length === 0 || /^\s*[=<>!]/.test(wanted))
+    throw new MoveError(`“${text.trim()}” is not a comparison.`);
+  return { label, operator: synonyms[operator] ?? operator, wanted: wanted.trim() };
+}
+
+/** An annotation in parentheses, such as a version after a value, may be left out. */
+const isValue = (value: string, wanted: string): boolean =>
+  hasSameWords(value, wanted) || hasSameWords(value.replace(/ \([^()]*\)$/, ""), wanted);
+
+/** Throws a `MoveError` if the two cannot be compared. */
+function compare(value: string, { label, operator, wanted }: Comparison): boolean {
+  const [own, other] = [parseAmount(value), parseAmount(wanted)];
+  const isEquality = operator === "=" || operator === "!=";
+  if (isEquality && !(own && other)) return isValue(value, wanted) === (operator === "=");
+  if (!other) throw new MoveError(`“${operator}” needs a number, not “${wanted}”.`);
+  if (!own) return false;
+  const limit = inUnit(other, own.unit);
+  if (limit === undefined) throw new MoveError(`“${label.trim()}” is ${value}, which is not in “${other.unit}”.`);
+  if (operator === "!=") return own.number !== limit;
+  return own.number === limit ? operator.endsWith("=") : operator.startsWith(own.number < limit ? "<" : ">");
+}
+
+/** A misspelt value would differ from everything, so “!=” takes only a number or a value that has been seen. */
+function requireKnownValue({ label, operator, wanted }: Comparison, seen: () => readonly string[]): void {
+  if (operator !== "!=") return;
+  const amount = parseAmount(wanted);
+  if (amount?.unit === "" || seen().some((value) => isValue(value, wanted) || (amount && parseAmount(value)))) return;
+  throw new MoveError(
+    `“${label.trim()}” has not been “${wanted}” anywhere so far. Use “=” with the value to wait for.`,
+  );
 }
 
 export type MessageTest = (packet: Packet<unknown>) => boolean;
 
 export const arrow = /-?>|→/;
 
-/** Reads “A > B,C Type”, a bare type, or “A B Type”. Any words after the type are looked for in the contents. */
-export function readMessages(at: LabPosition, text: string): MessageTest {
-  const { lab } = at;
+/** The parts of a text that names messages. */
+interface MessagePattern {
+  readonly senders: readonly NodeId[] | undefined;
+  readonly receivers: readonly NodeId[];
+  /** The type, and any words after it. */
+  readonly contents: string;
+  /** Which of the matching messages in flight is meant, counted from 1. */
+  readonly nth: number | undefined;
+}
+
+function parseMessages(at: LabPosition, whole: string): MessagePattern {
+  const found = arrow.exec(whole);
+  // A move's stable name has no arrow, and ends in a bare number.
+  const [, text = whole, nth] = (found ? /^(.*) #(\d+)$/ : /^(.*) #?(\d+)$/).exec(whole.trim()) ?? [];
   const [[first = "*"], afterFirst] = leadingNodes(at, text, 1);
-  const [left = "", right = ""] = (arrow.test(text) ? text.split(arrow) : [first, afterFirst]).map((one) => one.trim());
-  const senders = /^\*?$/.test(left) ? undefined : readNodes(at, left);
-  const [receivers, contents]: [NodeId[], string] = right.startsWith("*")
+  const left = found ? text.slice(0, found.index).trim() : first;
+  const right = (found ? text.slice(found.index + found[0].length) : afterFirst).trim();
+  const [receivers, contents]: [NodeId[], string] = /^\*(?: |$)/.test(right)
     ? [[], right.slice(1)]
     : leadingNodes(at, right);
-  const [type] = wordsOf(contents);
+  const senders = /^\*?$/.test(left) ? undefined : readNodes(at, left);
+  return { senders, receivers, contents: contents.trim(), nth: nth === undefined ? undefined : Number(nth) };
+}
+
+/** Returns whether a text names messages by no more than their ends and a type that the simulation declares. */
+export function namesKnownMessages(at: LabPosition, text: string): boolean {
+  const { contents } = parseMessages(at, text);
+  return contents === "" || at.lab.messageTypes.some((type) => hasSameWords(type, contents));
+}
+
+/** Tests the words after a type: either comparisons with the message's fields, or a phrase in its description. */
+function hasDetails({ lab }: LabPosition, message: unknown, details: string): boolean {
+  if (details === "") return true;
+  // Many descriptions end in a question mark, which tells none from another.
+  if (/^[?!\s]+$/.test(details)) return false;
+  const fields = Object.entries(message as object).map(([label, value]) => ({ label, value: dataText(value) }));
+  const results = details.split(new RegExp(`,? +(?=\\w+ ?(?:${operatorPattern}))`)).map((part) => {
+    const comparison = parseComparison(part);
+    const field = fields.find(({ label }) => comparison && hasSameWords(label, comparison.label));
+    if (!comparison || !field) return undefined;
+    requireKnownValue(comparison, () => [field.value]);
+    return compare(field.value, comparison);
+  });
+  return results.includes(undefined) ? says(messageContents(lab, message), details) : results.every(Boolean);
+}
+
+/** Reads “A > B,C Type”, a bare type, or “A B Type”. Details may follow, and then “#2” for the second such message. */
+export function readMessages(at: LabPosition, text: string): MessageTest {
+  const { lab } = at;
+  const { senders, receivers, contents, nth } = parseMessages(at, text);
+  const parts = contents.split(/\s+/);
   const hasContents = (message: unknown): boolean =>
     // A guide's cast may give the type another name in the narration.
-    [messageType(lab, message), lab.presenter.word(lab.presenter.message(message).term)].some(
-      (name) => wordsOf(name)[0] === type && hasWords(`${name} ${messageContents(lab, message)}`, contents),
-    );
-  return ({ from, to, message }) =>
+    [messageType(lab, message), lab.presenter.word(lab.presenter.message(message).term)].some((name) => {
+      const count = name.split(" ").length;
+      return (
+        hasSameWords(name, parts.slice(0, count).join(" ")) && hasDetails(at, message, parts.slice(count).join(" "))
+      );
+    });
+  const matches: MessageTest = ({ from, to, message }) =>
     (senders?.includes(from) ?? true) &&
     (receivers.length === 0 || receivers.includes(to)) &&
-    (type === undefined || hasContents(message));
+    (contents === "" || hasContents(message));
+  if (nth === undefined) return matches;
+  const candidates = worldAt(at).packets.filter(matches);
+  const chosen = candidates[nth - 1];
+  if (!chosen)
+    throw new MoveError(`There is no #${nth}, with ${formatCount(candidates.length, "such message")} in flight.`);
+  return ({ id }) => id === chosen.id;
+}
+
+/** Reads what follows “NODE:” in a condition. */
+function readNodeTest(start: LabPosition, text: string): (at: LabPosition, node: NodeId) => boolean {
+  const [, label = "", phrase] = /^(.+?) has (.+)$/.exec(text.trim()) ?? [];
+  const valuesOf = (fields: readonly NodeField[], name: string): readonly string[] =>
+    fields.flatMap((field) => (hasSameWords(field.label, name) ? field.value : []));
+  const comparison = phrase === undefined ? parseComparison(text) : undefined;
+  if (comparison) {
+    const { lab, run } = start;
+    const fieldsSoFar = () =>
+      run.worlds.flatMap((world) => run.model.nodes.flatMap((node) => nodeFields(lab, world, node)));
+    requireKnownValue(comparison, () => valuesOf(fieldsSoFar(), comparison.label));
+  }
+  return (at, node) => {
+    const fields = nodeFields(at.lab, worldAt(at), node);
+    const values = valuesOf(fields, comparison?.label ?? label);
+    if (values.length > 0)
+      return values.some((value) => (comparison ? compare(value, comparison) : says(value, phrase ?? "")));
+    return (
+      nodeStatuses(at.lab, worldAt(at), node).some((status) => says(status, text, true)) ||
+      fields.some((field) => hasSameWords(`${field.label} ${field.value}`, text))
+    );
+  };
 }
 
 /** Returns a test of a position. A condition on steps or messages looks only at those after `start`. */
 export function readCondition(start: LabPosition, text: string): (at: LabPosition) => boolean {
   const [, verb = "", rest = ""] = /^(\S*)\s*(.*)$/.exec(text.trim()) ?? [];
+  const { nodes: allNodes, properties } = start.run.model;
   let examined = start.cursor;
   const newEvents = ({ run, cursor }: LabPosition) => run.events.slice(examined, (examined = cursor));
   if (verb === "told" && rest) return (at) => newEvents(at).some((event) => says(stepSentence(at, event), rest));
-  if (verb === "violated")
+  if (verb === "violated") {
+    const ids = properties.flatMap(({ id, kind }) => (kind === "always" ? id : []));
+    if (rest !== "" && !ids.includes(rest))
+      throw new MoveError(`“${rest}” is not a property. Use one of: ${ids.join(", ")}.`);
     return ({ run }) => run.violations().some(({ property }) => rest === "" || property === rest);
+  }
   const [, subject, words = ""] = /^([^:>→]+):(.+)$/.exec(text) ?? [];
   if (subject !== undefined) {
     const isAny = subject.trim() === "*";
-    const nodes = isAny ? start.run.model.nodes : readNodes(start, subject);
-    return (at) => {
-      const shows = (node: NodeId): boolean => nodeFacts(at.lab, worldAt(at), node).some((fact) => says(fact, words));
-      return isAny ? nodes.some(shows) : nodes.every(shows);
-    };
+    const nodes = isAny ? allNodes : readNodes(start, subject);
+    const test = readNodeTest(start, words);
+    return (at) => (isAny ? nodes.some((node) => test(at, node)) : nodes.every((node) => test(at, node)));
   }
-  if (!arrow.test(text))
-    throw new MoveError("A condition is “NODE: WORDS”, “FROM > TO TYPE”, “told WORDS” or “violated”.");
+  if (!arrow.test(text) || parseMessages(start, text).nth !== undefined)
+    throw new MoveError(
+      "A condition is “NODE: STATUS”, “NODE: FIELD = VALUE”, “FROM > TO TYPE”, “told WORDS” or “violated”.",
+    );
   const matches = readMessages(start, text);
   return (at) => newEvents(at).some(({ sent }) => sent.some(matches));
 }

@@ -5,16 +5,26 @@ import { actionsOf, isPossible } from "../moves/moves";
 import { act, advance, extendTo, isCutShort, truncate, type Turn, upcomingStep, wake } from "../play/turn";
 import { isRoutine } from "./describe-run";
 import { findMove } from "./find-move";
-import { leadingNodes, type MessageTest, MoveError, readCondition, readMessages, readTime } from "./patterns";
+import {
+  leadingNodes,
+  type MessageTest,
+  MoveError,
+  namesKnownMessages,
+  readCondition,
+  readMessages,
+  readTime,
+} from "./patterns";
 import type { Line } from "./script";
 
 const STEPS_MAX = 400;
 
-/** A `hold` or a `drop`, which applies to later messages too. */
+/** A `hold`, a `drop` or a `release`, which applies to later messages too. */
 interface Order {
   readonly line: Line;
-  readonly kind: "hold" | "drop";
-  matches: MessageTest;
+  readonly kind: "hold" | "drop" | "release";
+  /** Whether the line makes sense even if it matches nothing. */
+  readonly isUnderstood: boolean;
+  readonly matches: MessageTest;
   isUsed: boolean;
 }
 
@@ -26,7 +36,11 @@ export class Performance {
   #now = 0;
   #turn: Turn;
 
-  constructor(start: Turn) {
+  /** `onStep` is called after every step, so that the caller can tell a long script from a hang. */
+  constructor(
+    start: Turn,
+    readonly onStep = (): void => {},
+  ) {
     this.#turn = start;
   }
 
@@ -35,8 +49,8 @@ export class Performance {
   }
 
   /** The orders that no message has matched. */
-  get idleLines(): readonly Line[] {
-    return this.#orders.filter(({ isUsed }) => !isUsed).map(({ line }) => line);
+  get idleOrders(): readonly Pick<Order, "line" | "isUnderstood">[] {
+    return this.#orders.filter(({ isUsed }) => !isUsed);
   }
 
   get #flights(): readonly Flight[] {
@@ -49,10 +63,11 @@ export class Performance {
     switch (verb) {
       case "hold":
       case "drop":
-        this.#orders.push({ line, kind: verb, matches: readMessages(this.#turn, rest), isUsed: false });
+      case "release": {
+        const isUnderstood = namesKnownMessages(this.#turn, rest);
+        this.#orders.push({ line, kind: verb, isUnderstood, matches: readMessages(this.#turn, rest), isUsed: false });
         return this.#obey();
-      case "release":
-        return this.#release(readMessages(this.#turn, rest));
+      }
       case "deliver":
         if (rest !== "" && !rest.startsWith("until ")) return this.#deliver(readMessages(this.#turn, rest));
         return this.#goOn(rest, () => this.#deliverNext());
@@ -74,10 +89,15 @@ export class Performance {
 
   /** Carries out the standing orders. These are not moves, or a run with heartbeats would never come to rest. */
   #obey(): void {
+    this.onStep();
     for (const { packet, isHeld } of this.#flights) {
       const order = this.#orders.findLast(({ matches }) => matches(packet));
       if (!order) continue;
       order.isUsed = true;
+      if (order.kind === "release") {
+        if (isHeld) this.#released.add(packet.id);
+        continue;
+      }
       this.#released.delete(packet.id);
       if (isHeld && order.kind === "hold") continue;
       const { run } = this.#turn;
@@ -86,15 +106,9 @@ export class Performance {
       this.#turn = extendTo(this.#turn, run.length);
     }
     if (this.#turn.cursor - this.#turn.from > STEPS_MAX)
-      throw new MoveError(`The run has over ${STEPS_MAX} steps. Stop it sooner, with “until” or “for”.`);
-  }
-
-  #release(isReleased: MessageTest): void {
-    for (const order of this.#orders) {
-      const { matches } = order;
-      order.matches = (packet) => matches(packet) && !isReleased(packet);
-    }
-    for (const { packet, isHeld } of this.#flights) if (isHeld && isReleased(packet)) this.#released.add(packet.id);
+      throw new MoveError(
+        `The run has over ${STEPS_MAX} steps. Stop it sooner, with “for” or a condition that comes true.`,
+      );
   }
 
   /** If no such message has been sent yet, others are delivered until one has. */
@@ -135,9 +149,9 @@ export class Performance {
   #play(rest: string): void {
     const from = this.#turn.cursor;
     const isTimed = rest.startsWith("for ");
-    const end = isTimed
-      ? Math.max(this.#now, this.#turn.run.schedule.now) + readTime(this.#turn, rest.slice(4))
-      : Infinity;
+    const duration = isTimed ? readTime(this.#turn, rest.slice(4)) : Infinity;
+    if (duration < 0) throw new MoveError("Time cannot run backwards.");
+    const end = Math.max(this.#now, this.#turn.run.schedule.now) + duration;
     this.#turn = wake(this.#turn);
     this.#goOn(isTimed ? "" : rest, () => {
       if (this.#deliverNext(({ isHeld }) => isHeld)) return true;

@@ -22,7 +22,7 @@ request NODE WORDS      as listed; fields may be left out
 crash NODE, and likewise restart, pause, resume, isolate, reconnect
 split A B | C D      cut A B      block A B (one direction)      heal A B      heal (every link)
 timeout NODE TIMER      that timer expires now, ahead of all else
-skew NODE AMOUNT      drift NODE RATE      if the protocol reads clocks
+skew NODE TIME      drift NODE RATE      if the protocol reads clocks
 duplicate MESSAGES      the first such message in flight
 
 Standing orders, for those in flight and all later ones, until "release" or "release MESSAGES":
@@ -34,11 +34,13 @@ deliver      everything that is not held, and all that follows from it; no timer
 play      the same with timers, until nothing changes any more
 deliver until CONDITION      play until CONDITION      play for TIME
 
-MESSAGES is FROM > TO TYPE, with * for any node, commas for several, and the type optional: A > B,C Ping or * > C.
+MESSAGES is FROM > TO TYPE, with * for any node, commas for several, and the type optional: A > B,C Ping or * > C. To choose among messages of one type, add a phrase from their contents (A > B Vote granted), or #2 for the second in flight.
+TIME is a number, with or without ms, s, min or h.
 CONDITION is one of:
-  NODE: WORDS      its status or one of its fields has these words, as in A: term = 2. With commas, all of them; with *, one node at least
+  NODE: STATUS      its status begins with these words. With commas, all of those nodes; with *, one node at least
+  NODE: FIELD = VALUE      the whole value, as in A: term = 2. Also !=, <, <=, >, >= and, for a part of it, FIELD has WORDS
   MESSAGES      such a message is sent
-  told WORDS      a step's first sentence has these words
+  told WORDS      a step's first sentence has this phrase, in which … stands for any words
   violated      some property is violated
 
 Keep the run short, and go on until its outcome is visible. A message to a crashed node or over a cut link does not arrive.`;
@@ -126,22 +128,27 @@ export function scriptStart(lab: Lab, lines: readonly Line[], onScreen: TurnStar
     );
   const textsAfter = (verb: string): readonly string[] =>
     lines.flatMap((line) => (line.verb === verb ? line.rest : []));
-  const idsAfter = (verb: string): readonly string[] =>
-    textsAfter(verb).flatMap((text) => text.match(/[^\s,]+/g) ?? []);
+  const switches = lines.flatMap(({ verb, rest }) =>
+    verb === "off" || verb === "on" ? rest.split(/[\s,]+/).map((id) => [id, verb] as const) : [],
+  );
   const parameters = Object.fromEntries(textsAfter("set").flatMap(readSettings));
   const [from, secondFrom] = textsAfter("from");
   if (secondFrom !== undefined) throw new MoveError("A script has at most one “from” line.");
   const origin = from === undefined ? undefined : originOf(lab, from, onScreen);
   const usual = origin?.setup ?? setupFor(lab, startingPoint(lab).scenario, { off: rulesNotInPaper(lab) });
-  const off = [...new Set([...usual.off, ...idsAfter("off")])].filter((id) => !idsAfter("on").includes(id));
+  // A rule's last switch decides.
+  const rules = new Map([...usual.off.map((id) => [id, "off"] as const), ...switches]);
+  const off = [...rules.keys()].filter((id) => rules.get(id) === "off");
   const setup = withParameters(lab, { ...usual, off }, parameters);
-  const problems = validateSetup(lab, { ...setup, off: [...off, ...idsAfter("on")] });
+  const problems = validateSetup(lab, { ...setup, off: [...rules.keys()] });
   if (problems.length > 0) throw new MoveError(problems.join(" "));
   return origin ? takeOver(withSetup(origin, setup), Object.keys(parameters)) : openingTurn(lab, parameters, off);
 }
 
 function readSettings(text: string): readonly (readonly [string, ParameterValue])[] {
   const pairs = [...text.matchAll(/([\w-]+) ?= ?("[^"]*"|.+?(?=,? +[\w-]+ ?=|$))/g)];
-  if (pairs.length === 0) throw new MoveError(`“set ${text}” is not of the form “set NAME=VALUE”.`);
+  const leftOver = pairs.reduce((rest, [pair]) => rest.replace(pair, ""), text);
+  if (pairs.length === 0 || /[^\s,]/.test(leftOver))
+    throw new MoveError(`“set ${text}” is not of the form “set NAME=VALUE”.`);
   return pairs.map(([, id = "", value = ""]) => [id, parseSettingValue(value.replaceAll('"', "").trim())]);
 }

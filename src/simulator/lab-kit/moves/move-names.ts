@@ -10,7 +10,7 @@ import { commandPhrase } from "#simulator/views/narration";
 import { applyVocabulary, formatPhrase } from "#simulator/views/presenter";
 
 /** Writes a value without quotation marks, which a shell would interpret. */
-function dataText(value: unknown): string {
+export function dataText(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(dataText).join(",")}]`;
   if (typeof value === "object" && value !== null) return `{${fieldTexts(value).join(",")}}`;
   return String(value);

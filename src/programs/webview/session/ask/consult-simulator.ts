@@ -1,6 +1,5 @@
 // Does what a question needs of the simulator before each request: describes a simulation and the run on screen, and
 // plays the script that the model has just written.
-import { errorMessage } from "#base/errors";
 import { getOrInsert } from "#base/maps";
 import type { DirectorRequest, DirectorResult } from "#simulator/lab-kit/direct/direct";
 import {
@@ -68,17 +67,11 @@ export class Simulator {
     if (!known)
       return { simulations, direction: withReport(direction, lab, "That simulation is not available.", undefined) };
     const continued = onScreen && lab === run?.lab ? { ...run, step: onScreen.step } : undefined;
-    const {
-      title,
-      text,
-      run: played,
-      stepCount = 0,
-    } = await this.director(lab, {
-      kind: "play",
-      script: order.script,
-      onScreen: continued,
-      casts,
-    }).catch((error: unknown): DirectorResult => ({ title: "", text: errorMessage(error) }));
+    const request = { kind: "play", script: order.script, onScreen: continued, casts } as const;
+    const result = await this.director(lab, request).catch(ignoring("words can answer without a run"));
+    // A script's own mistakes are in the result, so the model is not asked to repair this one.
+    if (!result) return { simulations, direction: withDescription(direction, offer, undefined) };
+    const { title, text, run: played, stepCount = 0 } = result;
     const fenced = played && { fence: writeFence(played, directedCaption(title, offer.isPlain), casts), stepCount };
     return { simulations, direction: withReport(direction, lab, text, fenced) };
   }
@@ -103,15 +96,16 @@ export class Simulator {
     return result && !hasPrivateMarks(result.text) ? { rules: result.rules ?? "", text: result.text } : undefined;
   }
 
-  /** The question would make no sense without its run, so a failure ends the attempt. */
+  /** Returns undefined if the run cannot be described, so that the question is sent without it. */
   async #tell(target: LabTarget): Promise<SimulationParts["onScreen"]> {
     const { lab, casts = {} } = target;
-    const [{ text, run, stepCount = 0 }, description] = await Promise.all([
-      this.#cached(lab, { kind: "tell", run: target, casts }),
+    const [told, description] = await Promise.all([
+      this.#cached(lab, { kind: "tell", run: target, casts }).catch(ignoring("words can answer without a run")),
       this.#rawDescription(lab, casts),
     ]);
+    const { text = "", run, stepCount = 0 } = told ?? {};
     if ((await this.isPrivate(lab)) || hasPrivateMarks(`${text}\n${description?.text ?? ""}`))
       throw new Error("This simulation is marked as private, so its run is not sent to a model.");
-    return { text, stepCount, step: run?.step ?? stepCount };
+    return told && { text, stepCount, step: run?.step ?? stepCount };
   }
 }

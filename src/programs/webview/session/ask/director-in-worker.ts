@@ -8,10 +8,11 @@ import type { DirectorMessage } from "./director-worker";
 /** The page's loader. In a simulation's tab, this bundle's copy would know nothing of the user's code. */
 export type LabLoader = Pick<typeof LabCode, "loadLab" | "loadWorkerSource" | "isPrivateLab">;
 
-/** The limit for a whole script, and for each of the scenarios that a description samples. */
-const silenceMaxMs = 1000;
-/** The limit for compiling the engine and the simulation, which have already run in the page. */
-const startMaxMs = 30_000;
+/**
+ * Steps and the simulation's own counters bound the work, so a slow computer only takes longer. This catches a hang
+ * that nothing counts, and is far longer than any step takes.
+ */
+const silenceMaxMs = 60_000;
 
 export const directorInWorker =
   ({ loadLab, loadWorkerSource }: Omit<LabLoader, "isPrivateLab">): Director =>
@@ -31,9 +32,9 @@ export const directorInWorker =
         end();
         reject(new Error(why));
       };
-      const allow = (ms: number) => setTimeout(() => fail("The simulation took too long, so it was stopped."), ms);
+      const wait = () => setTimeout(() => fail("The simulation took too long, so it was stopped."), silenceMaxMs);
       const { worker, stop } = startWorker(source, fail);
-      let timer = allow(startMaxMs);
+      let timer = wait();
       worker.addEventListener("message", ({ data }: MessageEvent<DirectorMessage>) => {
         if (data.kind === "failed") return fail(data.why);
         if (data.kind === "done") {
@@ -41,7 +42,7 @@ export const directorInWorker =
           return resolve(data.result);
         }
         clearTimeout(timer);
-        timer = allow(silenceMaxMs);
+        timer = wait();
       });
       worker.postMessage(request);
     });

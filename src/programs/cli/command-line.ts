@@ -21,6 +21,7 @@ import { siteCommand } from "./site";
 import { runIsolated } from "./run-isolated";
 import { studyCommand } from "./study";
 import { sweepCommand } from "./sweep";
+import { trustOnly } from "./trusted-folders";
 import { installedVersion } from "./version";
 import { expandTilde } from "./wildcards";
 
@@ -112,6 +113,7 @@ async function dispatch(args: readonly string[]): Promise<number> {
     case "share":
       return (await import("./papers/share")).shareCommand(values, rest);
     case "mcp":
+      trustOnly(process.env["IDSRG_TRUSTED_FOLDERS"]);
       return (await import("./mcp/server")).mcpCommand();
   }
 }

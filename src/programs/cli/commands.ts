@@ -197,7 +197,8 @@ folder. Without a file it lists the shared papers.`,
     usages: ["mcp"],
     summary: "answers the questions of an assistant",
     description: `Serves the Model Context Protocol on standard input and output. Assistants start it by themselves. It
-writes and sends nothing, but executes any *.lab.ts file that an assistant passes to it.`,
+writes and sends nothing, and runs *.lab.ts files in a sandbox. A "labs" folder runs directly, which is faster, only
+if the variable IDSRG_TRUSTED_FOLDERS lists it or a folder above it.`,
     options: [],
     positionalLimit: { max: 0, hint: "its questions come on standard input" },
   },

@@ -7,7 +7,7 @@ import type { UserLab } from "#simulator/lab-kit/user-lab";
 import { trialCommand } from "#programs/site/check/lab-trial";
 import { workersMax } from "./arguments";
 import { runCommandLine } from "./command-line";
-import { loadUserFile, type UserFile } from "./user-lab";
+import { lastWordsDescriptor, loadUserFile, type UserFile } from "./user-lab";
 import type { DraftRequest } from "./proofs/drafted-labs";
 import type { ProofsRequest } from "./proofs/proofread";
 import { draftCommand, proofsCommand, toolCommand } from "./run-isolated";
@@ -20,6 +20,7 @@ type Received = Pick<UserFile, "code" | "isTrusted" | "savedRun"> & { readonly i
  * is loaded first, so that the command can look it up by its path.
  */
 export async function runIsolatedCommand([path = "", ...args]: readonly string[]): Promise<number> {
+  const parentId = process.ppid;
   const beats = new Int32Array(new SharedArrayBuffer(4 * (workersMax + 1)));
   const { input, ...compiled } = JSON.parse(decodeUnicode(readFileSync(0))) as Received;
   const file: UserFile = { ...compiled, path, beats };
@@ -27,7 +28,8 @@ export async function runIsolatedCommand([path = "", ...args]: readonly string[]
   const timeoutMs = file.isTrusted ? 5000 : 20_000;
   // Start the watchdog from source text: loading the whole program in a thread would take as long as the command.
   const watchdogSource = `(${runWatchdog.toString()})(require("node:worker_threads").workerData)`;
-  new Worker(watchdogSource, { eval: true, workerData: { path, beats, timeoutMs } }).unref();
+  const workerData = { path, beats, timeoutMs, parentId, lastWordsDescriptor };
+  new Worker(watchdogSource, { eval: true, workerData }).unref();
   let lab: UserLab;
   try {
     lab = await loadUserFile(file, 0);

@@ -1,5 +1,5 @@
-// Runs a command on a user's simulation in an isolated process (`isolated-command.ts`). That process may not access
-// files or start programs, and is killed if the user's code hangs.
+// Runs a command on a user's simulation in an isolated process (`isolated-command.ts`). That process has none of the
+// caller's environment, may not access files or start programs, and is killed if the user's code hangs.
 import { spawn } from "node:child_process";
 import { readFileSync } from "node:fs";
 import { basename, dirname, join, resolve } from "node:path";
@@ -10,7 +10,8 @@ import { hasPrivateTag } from "#reading/publishing/privacy";
 import { decodeText } from "#reading/decode-text";
 import { isOwnCode, refuseOutsideLink } from "#programs/site/read/own-code";
 import { sandboxBundlePath } from "./sandbox-bundle";
-import { type UserFile, withUserPath } from "./user-lab";
+import { mayRunDirectly } from "./trusted-folders";
+import { lastWordsDescriptor, type UserFile, withUserPath } from "./user-lab";
 
 /** The first argument of an isolated process, which reads the compiled file from standard input. */
 export const isolatedModeArgument = "apart";
@@ -56,7 +57,9 @@ export async function runIsolated(
 ): Promise<Outcome> {
   const compiled = await compileFile(path, args[0] === toolCommand);
   const child = spawn(process.execPath, [...permissionFlags(), __filename, isolatedModeArgument, path, ...args], {
-    stdio: ["pipe", options.out ? "pipe" : "inherit", options.error ? "pipe" : "inherit"],
+    stdio: ["pipe", options.out ? "pipe" : "inherit", options.error ? "pipe" : "inherit", "pipe"],
+    // The editor's executable runs as Node only with the first variable. The second decides how links are written.
+    env: { ELECTRON_RUN_AS_NODE: "1", IDSRG_URI_SCHEME: process.env["IDSRG_URI_SCHEME"] },
     ...(options.signal && { signal: options.signal }),
   });
   const exited = new Promise<number | null>((onClose, onError) => {
@@ -67,7 +70,18 @@ export async function runIsolated(
   child.stdin
     ?.on("error", () => {})
     .end(JSON.stringify({ ...compiled, savedRun: options.savedRun, input: options.input }));
-  const [status, out, error] = await Promise.all([exited, textOfStream(child.stdout), textOfStream(child.stderr)]);
+  const [status, out, printed, lastWords] = await Promise.all([
+    exited,
+    textOfStream(child.stdout),
+    textOfStream(child.stderr),
+    textOfStream(child.stdio[lastWordsDescriptor] as Readable),
+  ]);
+  const killing = child.signalCode
+    ? `${path}: Its process was killed by ${child.signalCode}, perhaps for lack of time or memory.\n`
+    : "";
+  const ending = lastWords || killing;
+  if (!options.error) process.stderr.write(ending);
+  const error = options.error ? printed + ending : "";
   return {
     code: status !== null && status >= exitCodeOffset && status < 256 ? status - exitCodeOffset : 2,
     out,
@@ -104,7 +118,7 @@ async function compileFile(path: string, isForModel: boolean): Promise<Pick<User
       step = compilation.next(source);
     }
     const isShipped = resolve(folder) === resolve(__dirname, "../media/examples/simulations") && !step.value.isDraft;
-    return { code: step.value.code, isTrusted: isShipped || isOwnCode(folder, step.value) };
+    return { code: step.value.code, isTrusted: isShipped || (isOwnCode(folder, step.value) && mayRunDirectly(folder)) };
   } catch (error) {
     throw withUserPath(path, error);
   }

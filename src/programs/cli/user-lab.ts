@@ -26,6 +26,9 @@ export interface UserFile {
   readonly beats: Int32Array;
 }
 
+/** The pipe on which the isolated process says why it is about to kill itself. */
+export const lastWordsDescriptor = 3;
+
 let loaded: { readonly file: UserFile; readonly lab: UserLab } | undefined;
 
 /**
@@ -34,9 +37,12 @@ let loaded: { readonly file: UserFile; readonly lab: UserLab } | undefined;
  */
 export async function loadUserFile(file: UserFile, thread: number): Promise<UserLab> {
   const { path, code, isTrusted, beats } = file;
-  // No result could be believed after the sandbox has halted, so the command ends as it does in the watchdog.
+  // No result could be believed after the simulation has halted, so the command ends as it does in the watchdog.
   const onHalt = (error: SourceError): void => {
-    writeSync(2, `${errorMessage(error.place ? withUserPath(path, error) : `${path}: ${error.reason}`)}\n`);
+    writeSync(
+      lastWordsDescriptor,
+      `${errorMessage(error.place ? withUserPath(path, error) : `${path}: ${error.reason}`)}\n`,
+    );
     process.kill(process.pid, "SIGKILL");
   };
   try {
@@ -60,8 +66,9 @@ export const findUserLab = (path: string): UserLab | undefined => (loaded?.file.
  * invalid picture would otherwise go unnoticed, because most commands draw none.
  */
 export async function withUserFileWarning(command: () => number | Promise<number>): Promise<number> {
-  const error = loaded?.lab.thrown();
+  const thrown = loaded?.lab.thrown();
   const code = await command();
+  const error = loaded?.lab.defect() ?? thrown;
   if (loaded && error) console.error(`warning: ${errorMessage(withUserPath(loaded.file.path, error))}`);
   const warning = loaded?.lab.warning();
   if (warning) console.error(`warning: ${warning}`);

@@ -31,8 +31,19 @@ export function registerMcpServer(context: vscode.ExtensionContext): readonly vs
   if (!("registerMcpServerDefinitionProvider" in vscode.lm)) return [];
   const { version, displayName } = extension.packageJSON as { readonly version: string; readonly displayName: string };
   const { command, args, env } = mcpServerCommand(extensionUri);
+  // The owner has trusted the workspace, so the server may run its `labs` folders as the editor does.
+  const trusted = (): string =>
+    (vscode.workspace.workspaceFolders ?? [])
+      .map(({ uri }) => uri.fsPath)
+      .join(process.platform === "win32" ? ";" : ":");
   const definition = (): vscode.McpServerDefinition =>
-    new vscode.McpStdioServerDefinition(displayName, command, [...args], env, version);
+    new vscode.McpStdioServerDefinition(
+      displayName,
+      command,
+      [...args],
+      { ...env, IDSRG_TRUSTED_FOLDERS: trusted() },
+      version,
+    );
   return [
     vscode.lm.registerMcpServerDefinitionProvider("idsrg", {
       onDidChangeMcpServerDefinitions: vscode.workspace.onDidGrantWorkspaceTrust,

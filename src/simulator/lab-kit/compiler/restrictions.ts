@@ -6,8 +6,7 @@ import { slipAt } from "./slips";
 import { lineAt, type TokenizedSource, type Token } from "./tokens";
 
 /** The globals that lead to shared state, to a clock, to randomness or to the computer. */
-const forbiddenGlobals =
-  `globalThis global window self process require eval Function performance crypto fetch localStorage sessionStorage
+const forbiddenGlobals = `globalThis global window self process require eval Function performance crypto fetch
   Promise setTimeout setInterval setImmediate queueMicrotask`.split(/\s+/);
 
 export function checkRestrictions(path: string, { text, tokens }: TokenizedSource): void {

@@ -10,7 +10,7 @@ import { listFolder, readTextSync } from "./files";
 import { excludeMembersOnly, ignoreMembersOnly } from "./write/ignore-rule";
 import { returnLinkedFiles } from "./write/linked-files";
 import { hasGone, indexFile, type VersionStores } from "./write/versions";
-import { editFiles } from "./write/write-files";
+import { editFiles, finishInterruptedChange } from "./write/write-files";
 
 export { prepareRepository } from "./write/ignore-rule";
 export { hasGone, keepVersions, restoreVersions, type VersionStores } from "./write/versions";
@@ -66,6 +66,7 @@ export async function tendMembersOnly(folder: string, stores: VersionStores): Pr
   excludeMembersOnly(folder);
   if (!existsSync(join(folder, membersOnlyFolder))) return;
   ignoreMembersOnly(join(folder, membersOnlyFolder));
+  finishInterruptedChange(folder);
   // A new index would hide the loss.
   if (!hasGone(folder, stores)) await followRenames(folder);
   await returnLinkedFiles(folder);

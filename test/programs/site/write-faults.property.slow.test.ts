@@ -15,6 +15,12 @@ import { editFiles, finishInterruptedChange } from "#programs/site/write/write-f
 import { syncDisk, toDiskPath } from "#programs/writer/node/node-disk";
 import { runCapturing } from "../cli/run-capturing";
 
+// A trial starts again by deleting the season's folder, which the terminal would restore from its versions.
+vi.mock("#programs/cli/members-only", () => ({
+  restoreCommand: vi.fn(),
+  withMembersOnly: (_seasons: unknown, _changesFolder: unknown, command: () => Promise<number>) => command(),
+}));
+
 type Fault = "error" | "short write" | "kill";
 
 const disk = vi.hoisted(() => ({

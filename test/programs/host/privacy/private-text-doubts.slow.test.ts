@@ -108,11 +108,11 @@ describe("the dialog that stops publishing", () => {
     expect(world.generatedText()).toMatch(/1-a\.md:\n {2}SECRET https\S+\n$/);
   });
 
-  it("changes nothing when it is cancelled", async () => {
+  it("only prepares the ignored folder when it is cancelled", async () => {
     const { run, dialogs, files, wordsOnSite } = await openSeason(marked);
-    const before = files();
+    const expected = { ...files(), "members-only/.gitignore": "*\n" };
     await run("publishSeason");
-    expect([dialogs.length, files(), wordsOnSite()]).toEqual([1, before, []]);
+    expect([dialogs.length, files(), wordsOnSite()]).toEqual([1, expected, []]);
   });
 });
 

@@ -150,6 +150,7 @@ class Change {
     const like = isEdit ? write.like : undefined;
     const model = isFile || like === undefined ? undefined : yield* perform(disk, () => disk.resolve(like));
     const source = model === undefined ? stat : yield* perform(disk, () => disk.stat(model));
+    const permissions = source?.link === "symbolic" ? undefined : source?.permissions;
     const id = disk.uniqueId();
     this.#files.push({
       path,
@@ -159,7 +160,9 @@ class Change {
       isEdit,
       keepsLinks,
       like,
-      permissions: source?.link === "symbolic" ? undefined : source?.permissions,
+      // A new file is writable even if the one that it is like is not.
+      permissions:
+        permissions && model !== undefined ? { ...permissions, mode: permissions.mode | 0o200 } : permissions,
       exists: stat !== undefined,
       old,
       content,

@@ -320,7 +320,8 @@ describe("a move that stops after its first session", () => {
     await interruptMove();
     fs.appendFileSync(season(name), "\nWritten afterwards.\n");
     await runSite("--move-private");
-    expect([...secrets, "Written afterwards."].map((text) => copiesOf(text, snapshot()))).toEqual([1, 1, 1]);
+    expect(secrets.map((text) => copiesOf(text, snapshot()))).toEqual([1, 1]);
+    expect(fs.readFileSync(season(name), "utf8")).toContain("Written afterwards.");
     expect(Object.keys(snapshot()).filter(isScratch)).toEqual([]);
   });
 

@@ -53,7 +53,7 @@ function grant(descriptor: number, { mode, uid, gid }: Permissions): void {
   if (gid !== undefined && gid !== own.gid) unless(unsupported, () => fs.fchownSync(descriptor, -1, gid));
   // Another group must not gain what was meant for this one.
   const hasGroup = gid === undefined || fs.fstatSync(descriptor).gid === gid;
-  unless(unsupported, () => fs.fchmodSync(descriptor, (hasGroup ? mode : mode & ~0o070) | 0o200));
+  unless(unsupported, () => fs.fchmodSync(descriptor, hasGroup ? mode : mode & ~0o070));
   if (uid !== undefined && uid !== own.uid) unless(unsupported, () => fs.fchownSync(descriptor, uid, -1));
 }
 

@@ -21,9 +21,14 @@ const openEnding = endingIn(
 const strandable = endingIn(
   "of|from|to|by|with|at|for|into|in|on|about|between|within|has|have|can|must|will|may|should",
 );
-/** Articles, prepositions and conjunctions of French, German, Spanish, Italian and Portuguese. */
+/** Articles and prepositions of French, German, Spanish, Italian and Portuguese. */
 const foreignOpenEnding = endingIn(
-  "l[aeo]s?|el|il|une?|una|der|die|das|eine?[mnr]?|de[ls]?|du|di|à|en|par|po?ur|por|para|dans|con|von|aus|mit|que|che|dass",
+  "l[aeo]s?|el|il|une?|una|der|die|das|eine?[mnr]?|de[ls]?|du|di|à|en|par|po?ur|por|para|dans|con|von|aus|mit",
+);
+/** Words that usually introduce a clause, which must then stay in view: "the paper warns that". */
+const introduction = endingIn(
+  "that|so|thus|hence|therefore|although|whereas|whenever|how|why|que|qu['’]|che|dass|weil|porque|perché",
+  String.raw`(?:the paper|the authors?)(?: \w+ly| also)? \p{L}+`,
 );
 /** Words that carry a sentence on, as opposed to starting another clause. */
 const continuation = /^ (?!(?:and|or|but|so|because|since|while|whereas|which|although|though|yet|then)\b)\p{Ll}/u;
@@ -52,6 +57,7 @@ export function roleOf(words: string, before: string, after: string): QuotationR
   const goesOn = continuation.test(after);
   if (endsSentence(before)) return goesOn || after.startsWith(",") ? "part" : "citation";
   if (openPunctuation.test(before) || openEnding.test(before)) return "part";
+  if (introduction.test(before)) return "aside";
   if (isClause(words)) return "citation";
   if (strandable.test(before)) return "part";
   if (goesOn || foreignOpenEnding.test(before)) return "aside";

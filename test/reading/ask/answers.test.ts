@@ -138,6 +138,14 @@ describe("evidence", () => {
     expect([read(reply), reopened(saved(reply))].flatMap(wordsOf)).toEqual([shown, shown]);
   });
 
+  it.each(["The paper warns that", "The authors also explain", "Thus", "Der Artikel warnt, dass", "Il est dit que"])(
+    "stays in view if it is the clause that “%s” introduces",
+    (opening) => {
+      const reply = readReply(`${opening} {{the old primary might commit an operation}}.`, true, () => true);
+      expect(wordsOf(reply)).toEqual([`${opening} (“the old primary might commit an operation”).`]);
+    },
+  );
+
   it("is shown if there is no paper to link to", () => {
     const markdown = replyMarkdown(readReply("It is quick {{A renewal takes 1.6 ms}}.", true), undefined);
     expect(markdown).toBe("It is quick (A renewal takes 1.6 ms).");

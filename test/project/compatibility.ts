@@ -31,6 +31,7 @@ export const boundaryFiles: readonly string[] = [
   "reading/session/parse-session.ts",
   "programs/site/pages/session-data.ts",
   "programs/site/read/published-note-files.ts",
+  "programs/webview/meeting/use-meeting.ts",
   "programs/webview/notes/page-drafts.ts",
   "programs/webview/pages/session/main.tsx",
   "programs/webview/pages/session/saved-state.ts",

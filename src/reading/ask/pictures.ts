@@ -35,7 +35,7 @@ export function pictureMenu({ floats, remarks, rules }: PictureSources): readonl
     .filter(({ scene, isPrivate }) => scene.cue.kind === "run" && !isPrivate && !scene.isPrivate)
     .map((remark): AnswerPicture => ({
       kind: "scene",
-      id: `scene-${remark.id}`,
+      id: `scene-${remark.joinedTo ?? remark.id}`,
       remark,
       description: remark.scene.headline,
     }));

@@ -28,7 +28,7 @@ import { collectLinks } from "../session/parse-links";
 import { parseSectionName } from "../session/parse-plan";
 import { type Problem, Problems } from "../model/problem";
 import type { LabRegistry, Reading } from "../model/session";
-import { splitJoins, withAttributedClaims } from "./compat/drafted-runs";
+import { splitJoins, wasJoined, withAttributedClaims } from "./compat/drafted-runs";
 import { evidenceLinksAsSpans } from "./evidence-links";
 import {
   briefHeading,
@@ -106,9 +106,10 @@ export function parseRemarks(source: string, reading: PlannedReading, context: M
         problems.error({ line: lineOf(blocks.cue) }, message);
         continue;
       }
-      const [joined, options] = splitJoins(titleOf(blocks.link));
+      const [joins, options] = splitJoins(titleOf(blocks.link));
+      const isJoined = blocks !== section.remarks[0] && wasJoined(joins, remarks.at(-1));
       // A run that was joined had no id, and must not take that of a later remark on its passage.
-      const id = remarkId(`${joined === undefined ? "" : "run "}${openingWords(fragments)}`, lines);
+      const id = remarkId(`${isJoined ? "run " : ""}${openingWords(fragments)}`, lines);
       const blocksOfType = (wanted: string): readonly Block[] => rest.filter(([{ type }]) => type === wanted);
       const prose = rest.filter(([{ type }]) => proseTypes.includes(type));
       const scene = { id: `remark:${id}`, ...sceneOf(blocks, options, [quotation, ...prose], registry, warn) };
@@ -121,6 +122,7 @@ export function parseRemarks(source: string, reading: PlannedReading, context: M
         step,
         scene: { ...scene, headline: scene.headline || stepName },
         ...(scene.headline === "" && { isUntitled: true }),
+        ...(isJoined && { joinedTo: joins }),
         fragments,
         ...(page !== undefined && { page }),
         paragraphs: blocksOfType("paragraph_open").map((paragraph) => render(inlinesOf(paragraph))),

@@ -65,6 +65,8 @@ export interface Remark extends Drafted {
   readonly symbols: readonly KeyRow[];
   /** Set if the picture is a drafted simulation. */
   readonly simulation?: SimulationReport;
+  /** For a run that 0.14.0 showed as part of the remark above it, that remark's id, by which stored data names both. */
+  readonly joinedTo?: string;
   /** Set on its author's page if the remark is withheld. */
   readonly isPrivate?: boolean;
   /** Set if the headline is only the name of the plan's step, and so asks nothing. */

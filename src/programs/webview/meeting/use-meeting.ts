@@ -4,6 +4,7 @@ import type { CitedSteps } from "#reading/ask/step-citations";
 import { recapMessage } from "#reading/chat/message-format";
 import type { AgendaQuestion } from "#reading/meeting/agenda";
 import { acceptedIds, arranged, hasPersonalText, isAccepted, titled, withOrder } from "#reading/meeting/arrangement";
+import { withJoinedRuns } from "#reading/meeting/compat/joined-runs";
 import { type Interruption, type Position, stageAt, stepBack, stepForward, stopAfter } from "#reading/meeting/moves";
 import { agendaAt } from "#reading/meeting/agenda-at";
 import { asDiscussed, hasConclusion } from "#reading/meeting/proceedings";
@@ -97,12 +98,13 @@ function useAllStops(props: ScreenProps, source: ReturnType<typeof useMaterial>,
 }
 
 export function useMeeting(props: ScreenProps) {
-  const { agenda, season, point, shared, talk, proceedings, actions } = props;
+  const { agenda, season, point, shared, proceedings, actions } = props;
   const { isPreparing = false } = proceedings;
   useStore(actions.revision);
   const source = useMaterial(props);
+  const talk = withJoinedRuns(props.talk, source.reading, source.remarks);
   const questions = [...allQuestions(agenda, actions.drafts), ...shared];
-  const allStops = useAllStops(props, source, questions);
+  const allStops = useAllStops({ ...props, talk }, source, questions);
   const stops = useMemo(() => arranged(allStops, talk), [allStops]);
   const edit = ({ id, text }: MinutedQuestion, change: Partial<MinutesEntry>): void => {
     const isPersonal = allStops.some((each) => each.id === id && hasPersonalText(each));
@@ -227,6 +229,7 @@ export function useMeeting(props: ScreenProps) {
     ...position,
     ...controls,
     setStepper,
+    talk,
     allStops,
     questions,
     edit,

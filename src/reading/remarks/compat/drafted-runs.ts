@@ -4,7 +4,7 @@
 //
 // Its departures from the paper also ended in the model's claim about safety, as if that had been tested.
 import { departureLabels, withAttributedOpinion } from "../../model/departures";
-import { simulationsIn } from "../remark";
+import { type Remark, simulationsIn } from "../remark";
 
 const joinsOption = /^\s*joins:\s*([^\s;]+)\s*(?:;|$)/;
 
@@ -13,6 +13,10 @@ export const splitJoins = (title: string): readonly [id: string | undefined, opt
   joinsOption.exec(title)?.[1],
   title.replace(joinsOption, ""),
 ];
+
+/** Returns whether a run whose cue names the remark `id` was shown as part of the remark above it. */
+export const wasJoined = (id: string | undefined, above: Remark | undefined): id is string =>
+  above !== undefined && above.id === id && above.scene.cue.kind !== "run" && !above.scene.phrases;
 
 const departureLine = new RegExp(String.raw`^\*\*(?:${Object.values(departureLabels).join("|")})\*\* .*`, "gm");
 

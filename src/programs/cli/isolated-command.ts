@@ -32,7 +32,7 @@ export async function runIsolatedCommand([path = "", ...args]: readonly string[]
   new Worker(watchdogSource, { eval: true, workerData }).unref();
   let lab: UserLab;
   try {
-    lab = await loadUserFile(file, 0);
+    lab = await loadUserFile(file, 0, args[0] === draftCommand);
     smokeTest(lab);
   } catch (error) {
     console.error((error as Error).message);

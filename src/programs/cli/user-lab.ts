@@ -33,12 +33,13 @@ let loaded: { readonly file: UserFile; readonly lab: UserLab } | undefined;
 
 /**
  * Evaluates the file and registers its simulation. Throws a `SourceError` whose path is relative to the working
- * directory.
+ * directory. The process ends if the simulation halts, unless the caller `handlesHalt`.
  */
-export async function loadUserFile(file: UserFile, thread: number): Promise<UserLab> {
+export async function loadUserFile(file: UserFile, thread: number, handlesHalt = false): Promise<UserLab> {
   const { path, code, isTrusted, beats } = file;
   // No result could be believed after the simulation has halted, so the command ends as it does in the watchdog.
   const onHalt = (error: SourceError): void => {
+    if (handlesHalt) return;
     writeSync(
       lastWordsDescriptor,
       `${errorMessage(error.place ? withUserPath(path, error) : `${path}: ${error.reason}`)}\n`,

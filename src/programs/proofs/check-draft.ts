@@ -1,16 +1,19 @@
 // Checks a simulation that a language model has drafted, by running it. The editor and `idsrg guide` both rely on this,
 // and on `reading/guide-check/draft-sources.ts`, which compares the draft's words with the paper.
 import { errorMessage } from "#base/errors";
+import { mapProgress } from "#base/generators";
 import { uniqueBy } from "#base/maps";
 import { traceHash } from "#simulator/kernel/recording";
 import { describeError, isSourceError } from "#simulator/lab-kit/source-error";
 import type { UserLab } from "#simulator/lab-kit/user-lab";
 import { contradictionOf } from "#reading/model/departures";
 import {
+  type DraftedLabFinding,
   type DraftedLabProgress,
   type DraftedLabReport,
   type NarratedScene,
   unrunnable,
+  type VariedSearch,
 } from "#reading/model/drafted-lab-report";
 import type { Scene } from "#reading/model/scene";
 import { checkRuns } from "./draft-runs";
@@ -28,18 +31,20 @@ export function* checkDraftedLab(
   scenes: readonly Scene[],
 ): Generator<DraftedLabProgress, DraftedLabReport, void> {
   let lab: UserLab | undefined;
+  let fallback: DraftedLabReport | undefined;
   try {
     lab = load();
     const check = checkLoaded(lab, scenes);
     for (;;) {
       const step = check.next();
-      // No verdict means anything once the sandbox has been destroyed.
-      if (lab.halted()) return failure(lab.halted());
+      // No new verdict means anything once the code has been stopped.
+      if (lab.halted()) return fallback ?? failure(lab.halted());
       if (step.done) return step.value;
+      ({ fallback } = step.value);
       yield step.value;
     }
   } catch (thrown) {
-    return failure(lab?.halted() ?? thrown);
+    return fallback ?? failure(lab?.halted() ?? thrown);
   }
 }
 
@@ -66,18 +71,31 @@ function* checkLoaded(lab: UserLab, scenes: readonly Scene[]): Generator<Drafted
     findings.push({ message: "The simulation behaves differently each time. Keep no variable outside the nodes." });
   const warning = lab.warning();
   if (warning !== undefined) findings.push({ message: warning, isCosmetic: true });
-  // These searches come last, because the code may throw in them, and only its first exception is recorded.
-  const variations = findings.every(({ isCosmetic }) => isCosmetic) ? yield* searchVariations(lab) : [];
-  const advice = isSafe ? yield* rulesHiddenByOrder(lab, counterexamples) : [];
   const { title, simplifications } = lab;
-  const contradictions = simplifications.flatMap((text, at) => {
-    const found = contradictionOf(text, variations);
-    return found === undefined ? [] : `Simplification ${at + 1} is wrong about safety. ${found}`;
-  });
-  // They go first, because a model is sent only the first few.
-  findings.unshift(...[...contradictions, ...advice].map((message) => ({ message, isCosmetic: true }) as const));
-  return {
-    findings: uniqueBy(findings, ({ message, scene, isCosmetic }) => (isCosmetic ? message : `${scene} ${message}`)),
-    facts: { ...facts, title, simplifications, variations, scenes: narrated },
+  const reportWith = (variations: readonly VariedSearch[], advice: readonly string[] = []): DraftedLabReport => {
+    const contradictions = simplifications.flatMap((text, at) => {
+      const found = contradictionOf(text, variations);
+      return found === undefined ? [] : `Simplification ${at + 1} is wrong about safety. ${found}`;
+    });
+    // These go first, because a model is sent only the first few findings.
+    const notes = [...contradictions, ...advice].map((message): DraftedLabFinding => ({ message, isCosmetic: true }));
+    return {
+      findings: uniqueBy([...notes, ...findings], ({ message, scene, isCosmetic }) =>
+        isCosmetic ? message : `${scene} ${message}`,
+      ),
+      facts: { ...facts, title, simplifications, variations, scenes: narrated },
+    };
   };
+  // The remaining searches reach runs that the draft rules out, so nothing that happens in them may fail it.
+  const variations = findings.every(({ isCosmetic }) => isCosmetic)
+    ? yield* mapProgress(searchVariations(lab), ({ searches, ...rest }) => ({
+        ...rest,
+        fallback: reportWith(searches),
+      }))
+    : [];
+  const fallback = reportWith(variations);
+  if (!isSafe) return fallback;
+  yield { stage: "rules", states: 0, fallback };
+  const advice = yield* mapProgress(rulesHiddenByOrder(lab, counterexamples), (step) => ({ ...step, fallback }));
+  return reportWith(variations, advice);
 }

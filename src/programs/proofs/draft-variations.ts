@@ -1,15 +1,11 @@
-// Searches a sound draft again with each of its assumptions about the network and about crashes withdrawn, so that
-// whether safety depends on one is computed, and not taken from the model.
+// Searches a sound draft again under weaker assumptions about the network and about crashes, one at a time, so that
+// the checker and not the model says whether safety depends on each.
+import { mapProgress } from "#base/generators";
 import { joinList } from "#base/text";
 import { historyEvents } from "#simulator/kernel/client-history";
 import { networkModel } from "#simulator/kernel/network";
 import { faultKindOf, mayCrash, zeroFaultBudget } from "#simulator/kernel/world";
-import {
-  modelCheckingSetup,
-  runFromPath,
-  type SafetyResult,
-  withoutProperties,
-} from "#simulator/lab-kit/checks/ablation";
+import { modelCheckingSetup, runFromPath, withoutProperties } from "#simulator/lab-kit/checks/ablation";
 import type { RunSetup } from "#simulator/kernel/model";
 import type { Lab } from "#simulator/lab-kit/lab";
 import { isSourceError } from "#simulator/lab-kit/source-error";
@@ -22,7 +18,7 @@ type Model = ReturnType<Lab["build"]>;
 type Change = (model: Model) => Partial<Parameters<typeof networkModel<unknown, unknown, unknown>>[0]>;
 
 /** Symmetry is dropped, because a change may tell the nodes apart. */
-const changed = (lab: Lab, change: Change): Lab => ({
+const changed = (lab: UserLab, change: Change): UserLab => ({
   ...lab,
   build: (setup) => {
     const { symmetry: _, ...model } = lab.build(setup);
@@ -30,29 +26,32 @@ const changed = (lab: Lab, change: Change): Lab => ({
   },
 });
 
-/** Returns the shortest run in which the first invariant fails, or else the verdict. */
+/**
+ * Returns the shortest run in which the first invariant fails, or else the verdict. A draft need not cope with runs
+ * that it rules out, so an exception in its code leaves the search undecided.
+ */
 function* outcomeOf(
-  lab: Lab,
+  lab: UserLab,
   setup: RunSetup,
   stage: Variation,
 ): Generator<DraftedLabProgress, PlayedRun | "holds" | "undecided", void> {
   const promise = promiseOf(lab)?.id ?? "";
   const searched = withoutProperties(lab, ({ id }) => id !== promise && id !== noErrorsPropertyId);
-  let result: SafetyResult | undefined;
+  const thrownBefore = lab.thrownCount();
   try {
-    result = yield* search(searched, setup, stage, promise);
+    const result = yield* search(searched, setup, stage, promise);
+    // An exception stops a node, or counts as a violation if an invariant throws it. Neither is the protocol's doing.
+    if (lab.thrownCount() > thrownBefore) return "undecided";
+    const violation = result?.violations.find(({ property }) => property === promise);
+    if (violation) return { lab, setup, run: runFromPath(lab, setup, violation.path) };
+    return result?.complete && result.violations.length === 0 ? "holds" : "undecided";
   } catch (thrown) {
-    // The code need not cope with runs that the draft rules out.
-    if (!isSourceError(thrown)) throw thrown;
+    if (isSourceError(thrown)) return "undecided";
+    throw thrown;
   }
-  const violation = result?.violations.find(({ property }) => property === promise);
-  if (!violation) return result?.complete && result.violations.length === 0 ? "holds" : "undecided";
-  const run = runFromPath(lab, setup, violation.path);
-  // A node whose handler has thrown is stopped, so the failure may be no fault of the protocol's.
-  return run.violations().some(({ property }) => property === noErrorsPropertyId) ? "undecided" : { lab, setup, run };
 }
 
-/** Returns the nodes that are not clients, or all nodes if each is one. A client that forgets would only ask again. */
+/** Returns the nodes that are not clients, or every node if all are. A client with amnesia would just ask again. */
 function serversOf(lab: Lab, model: Model): readonly string[] {
   const events = lab.scenarios.flatMap((scenario) => [...historyEvents(playScenario(lab, scenario).run.history)]);
   const clients = new Set(events.map(({ client }) => client));
@@ -115,17 +114,28 @@ function plansFor(lab: Lab): readonly Plan[] {
   ];
 }
 
-/** The draft's code may throw in these searches, which is no fault of the draft's. */
-export function* searchVariations(lab: UserLab): Generator<DraftedLabProgress, readonly VariedSearch[], void> {
-  const searches: VariedSearch[] = [];
-  for (const { variation, condition, isCovered, change } of plansFor(lab)) {
-    if (isCovered) continue;
-    const earlierError = lab.thrown();
-    const searched = yield* outcomeOf(changed(lab, change), modelCheckingSetup(lab), variation);
-    // An invariant that throws counts as violated.
-    const outcome = lab.thrown() === earlierError ? searched : "undecided";
+interface VariationProgress extends DraftedLabProgress {
+  /** The verdicts so far. A search that has not ended is undecided. */
+  readonly searches: readonly VariedSearch[];
+}
+
+export function* searchVariations(lab: UserLab): Generator<VariationProgress, readonly VariedSearch[], void> {
+  const plans = plansFor(lab).filter(({ isCovered }) => !isCovered);
+  let searches = plans.map(({ variation, condition }): VariedSearch => ({
+    variation,
+    condition,
+    verdict: "undecided",
+    counterexample: [],
+  }));
+  for (const [at, { variation, condition, change }] of plans.entries()) {
+    const soFar = searches;
+    yield { stage: variation, states: 0, searches: soFar };
+    const outcome = yield* mapProgress(
+      outcomeOf(changed(lab, change), modelCheckingSetup(lab), variation),
+      (progress) => ({ ...progress, searches: soFar }),
+    );
     const hasFailed = typeof outcome === "object";
-    searches.push({
+    searches = soFar.with(at, {
       variation,
       condition,
       verdict: hasFailed ? "fails" : outcome,
@@ -140,7 +150,7 @@ export function* searchVariations(lab: UserLab): Generator<DraftedLabProgress, r
  * survive reordering, and a draft that assumes order has to invent a fault to show it failing.
  */
 export function* rulesHiddenByOrder(
-  lab: Lab,
+  lab: UserLab,
   counterexamples: readonly PlayedRun[],
 ): Generator<DraftedLabProgress, readonly string[], void> {
   const ordered = changed(lab, () => ({ budget: {} }));

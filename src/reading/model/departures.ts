@@ -1,7 +1,7 @@
 // The ways in which a drafted simulation departs from its paper, and who says whether each matters. The checker's
 // verdict is given wherever it has one, and the model's is always labelled as its opinion.
 import { joinList } from "#base/text";
-import type { Variation, VariedSearch } from "./drafted-lab-report";
+import { variationNames, type VariedSearch } from "./drafted-lab-report";
 
 export const departureLabels = {
   "left out": "Left out:",
@@ -9,18 +9,18 @@ export const departureLabels = {
   differs: "Differs from the paper:",
 } as const;
 
-/** The words by which a model gives each opinion, and the clause in which the reader is told of it. */
+/** `claim` matches the model's words, and `clause` reports them to the reader. */
 const opinions = [
-  { claim: String.raw`safety (?:\w+ )?depends(?: on it)?`, clause: "safety depends on it", isGrave: true },
+  { claim: String.raw`safety (?!never )(?:\w+ )?depends(?: on it)?`, clause: "safety depends on it", isGrave: true },
   {
     claim: "only the real protocol needs it",
     clause: "this story never needs it, but the real protocol does",
     isGrave: false,
   },
   { claim: "it affects only speed or progress", clause: "it affects only speed or progress", isGrave: false },
-  // This is a claim about one property in one story.
+  // A model that says this has only considered one property in one story.
   {
-    claim: String.raw`safety (?:\w+ )?(?:does not|doesn['’]t) depend(?: on it)?`,
+    claim: String.raw`safety (?:\w+ )?(?:(?:does not|doesn['’]t) depend|never depends)(?: on it)?`,
     clause: "this story does not depend on it, though the real protocol may",
     isGrave: false,
   },
@@ -30,29 +30,29 @@ const attribution = "model thinks that";
 
 type Opinion = (typeof opinions)[number];
 
-export const opinionIn = (text: string): Opinion | undefined =>
-  opinions.find(({ claim }) => new RegExp(claim, "i").test(text));
+/** After its opinion, a model names the variations that the departure rules out, as in "(loss, amnesia)". */
+const tag = String.raw` \(((?:(?:${variationNames.join("|")})(?:,? and |, )?)+)\)`;
 
-/** Removes the last sentence if it only gives the opinion, and perhaps names its variations. */
+/** Returns the opinion that comes last, because the request asks a model to end with it. */
+export function opinionIn(text: string): Opinion | undefined {
+  const positionOf = ({ claim }: Opinion): number => [...text.matchAll(new RegExp(claim, "gi"))].at(-1)?.index ?? -1;
+  const last = Math.max(...opinions.map(positionOf));
+  return last < 0 ? undefined : opinions.find((each) => positionOf(each) === last);
+}
+
+/** Removes the last sentence if it has nothing but the opinion and its tag. */
 const withoutOpinion = (text: string, { claim }: Opinion): string =>
-  text.replace(new RegExp(String.raw`(?<=\p{STerm}[”’)]?) *${claim}(?: \([a-z, ]+\))?\.?\s*$`, "iu"), "");
+  text.replace(new RegExp(String.raw`(?<=\p{STerm}[”’)]?) *${claim}(?:${tag})?\.?\s*$`, "iu"), "");
 
-/** A model names a variation in brackets after its opinion, but often describes one without naming it. */
-const descriptions: Readonly<Record<Variation, RegExp>> = {
-  reordering: /reorder|\bFIFO\b|\b(?:arriv|deliver)\w* (?:in|out of) (?:\w+ ){0,2}order\b(?! to)/i,
-  duplicates: /duplicat/i,
-  loss: /message loss|lost messages|messages? (?:is|are) (?:never |not |ever )?(?:lost|dropped)|reliable (?:channel|network)/i,
-  crashes: /\bonly (?:[\w,]+ ){1,4}?crash|never crash|\bno (?:\w+ )?crash|^Left out: crashes/i,
-  amnesia: /amnesia|(?:keeps?|retains?) (?:all )?(?:of )?(?:its|their) (?:whole )?state/i,
-};
-
-/** Returns the decided searches that withdrew an assumption which a departure admits. */
-function searchesOf(text: string, searches: readonly VariedSearch[]): readonly VariedSearch[] {
-  const named = /\(([a-z, ]+)\)\.?$/.exec(text)?.[1]?.split(/\W+/) ?? [];
-  return searches.filter(
-    ({ variation, verdict }) =>
-      verdict !== "undecided" && (named.includes(variation) || descriptions[variation].test(text)),
-  );
+/**
+ * Returns the searches that a departure's tag names, and whether all of them were decided. Its other words are no
+ * guide: "the detection of duplicates is left out" mentions a variation, but no search restores that detection.
+ */
+function searchesOf(text: string, { claim }: Opinion, searches: readonly VariedSearch[]) {
+  const tagged = new RegExp(String.raw`${claim}${tag}\.?\s*$`, "i").exec(text)?.[1]?.toLowerCase() ?? "";
+  const named = variationNames.filter((name) => tagged.includes(name));
+  const decided = searches.filter(({ variation, verdict }) => verdict !== "undecided" && named.includes(variation));
+  return { decided, isComplete: named.length > 0 && decided.length === named.length };
 }
 
 const predicates = { fails: "fails if", holds: "still holds if" } as const;
@@ -74,27 +74,30 @@ export const conditionsOf = (searches: readonly VariedSearch[], wanted: VariedSe
   );
 
 const finding = "The checker found that the property";
+const despite = `, although the ${attribution}`;
 
 /** Returns what the checker has found, as a sentence, if that contradicts a departure's opinion. */
 export function contradictionOf(text: string, searches: readonly VariedSearch[]): string | undefined {
-  const own = searchesOf(text, searches);
   const opinion = opinionIn(text);
-  const isRefuted = own.length > 0 && opinion?.isGrave === own.every(({ verdict }) => verdict === "holds");
-  return isRefuted ? `${finding} ${verdictClauses(own).join(", and ")}.` : undefined;
+  if (!opinion) return undefined;
+  const { decided, isComplete } = searchesOf(text, opinion, searches);
+  const hasFailed = decided.some(({ verdict }) => verdict === "fails");
+  const isRefuted = opinion.isGrave ? isComplete && !hasFailed : hasFailed;
+  return isRefuted ? `${finding} ${verdictClauses(decided).join(", and ")}.` : undefined;
 }
 
 /** Returns a departure as the reader sees it. One that has no opinion is returned as it is. */
 export function judgedDeparture(text: string, searches: readonly VariedSearch[]): string {
   const opinion = opinionIn(text);
   if (!opinion) return text;
-  const clauses = verdictClauses(searchesOf(text, searches));
+  const { decided } = searchesOf(text, opinion, searches);
   const body = withoutOpinion(text, opinion);
-  const view = `${attribution} ${opinion.clause}.`;
-  if (clauses.length === 0) return `${body} The ${view}`;
-  const verdict = `${body} ${finding} ${clauses.join(", and ")}`;
-  if (contradictionOf(text, searches) !== undefined) return `${verdict}, although the ${view}`;
-  // A search that holds says nothing of the real protocol, so the opinion still has something to add.
-  return opinion.isGrave ? `${verdict}.` : `${verdict}. The ${view}`;
+  const view = `The ${attribution} ${opinion.clause}.`;
+  if (decided.length === 0) return `${body} ${view}`;
+  const verdict = `${body} ${finding} ${verdictClauses(decided).join(", and ")}`;
+  if (contradictionOf(text, searches) !== undefined) return `${verdict}${despite} ${opinion.clause}.`;
+  // A failure confirms the opinion. A search that holds leaves open what the real protocol needs.
+  return decided.some((each) => each.verdict === "fails") ? `${verdict}.` : `${verdict}. ${view}`;
 }
 
 /** Labels the opinion in a departure that nothing has tested, unless it is labelled already. */
@@ -104,4 +107,4 @@ export const withAttributedOpinion = (text: string): string =>
 /** Whether a judged departure is harmless in this story: by the checker's verdict or, failing that, by the model's. */
 export const isMinorDeparture = (judged: string): boolean =>
   !judged.includes(`${finding} ${predicates.fails}`) &&
-  (judged.includes(finding) || opinions.some(({ clause, isGrave }) => !isGrave && judged.endsWith(`${clause}.`)));
+  (judged.includes(despite) || opinions.some(({ clause, isGrave }) => !isGrave && judged.endsWith(`${clause}.`)));

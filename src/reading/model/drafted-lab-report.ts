@@ -22,15 +22,17 @@ export interface DraftedLabFinding {
   readonly isCosmetic?: true;
 }
 
-/** An assumption that the checker withdraws, to see whether a draft's property rests on it. */
-export type Variation = "reordering" | "duplicates" | "loss" | "crashes" | "amnesia";
+export const variationNames = ["reordering", "duplicates", "loss", "crashes", "amnesia"] as const;
 
-/** A search with every rule on, and one of the draft's assumptions withdrawn. */
+/** A behaviour that a draft may rule out, and that the checker then allows to see whether its property still holds. */
+export type Variation = (typeof variationNames)[number];
+
+/** A search with every rule on, and one variation allowed. */
 export interface VariedSearch {
   readonly variation: Variation;
   /** What was allowed, as a clause that follows "if". */
   readonly condition: string;
-  /** "undecided" means that the search was too large, or that the code threw. */
+  /** "undecided" means that the search was too large or too slow, or that the code threw. */
   readonly verdict: "holds" | "fails" | "undecided";
   /** The shortest run that fails, if there is one: a sentence for each step, and then its harm. */
   readonly counterexample: readonly string[];
@@ -40,6 +42,8 @@ export interface DraftedLabProgress {
   readonly stage: "loading" | "safety" | "rules" | "pictures" | Variation;
   /** The number of states that the current search has visited, or 0 if there is none. */
   readonly states: number;
+  /** The report to give if the check gets no further. Set once only the variations remain to be searched. */
+  readonly fallback?: DraftedLabReport;
 }
 
 /** The words by which a rule is marked in the paper. `RuleSentence` describes each field. */

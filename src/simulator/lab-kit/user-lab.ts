@@ -37,6 +37,8 @@ export interface UserLab extends Lab {
   readonly exercise?: Exercise;
   /** Returns the first exception that any of the file's functions has thrown so far. */
   thrown(): SourceError | undefined;
+  /** Returns the number of exceptions that they have thrown so far. */
+  thrownCount(): number;
   /**
    * Returns the error with which the simulation was stopped for good, because it hung, ran out of memory, kept
    * state outside its nodes or has an invariant that judges nothing. Its later results are meaningless.

@@ -82,11 +82,20 @@ it.each<[string, Design]>([
     "undecided: messages are reordered",
     { model: `channels: "fifo"`, guard: `if (version < server.version) throw new Error("late");` },
   ],
-  [
-    "undecided: messages are reordered",
-    { model: `channels: "fifo"`, stores: "true", accepts: "[, , { ok: true }][each.output].ok" },
-  ],
 ])("finds that a design %s", (verdict, design) => expect(verdictsOn(design)).toContain(verdict));
+
+it("leaves a search undecided if the invariant throws in it, even after an earlier exception", () => {
+  const verdicts = verdictsOn({
+    model: `channels: "fifo"`,
+    guard: `if (version === 2 && server.count === 0) here.send("Ann", { type: "Saved", version: 0 });`,
+    accepts: "[, , { ok: true }][each.output].ok",
+  });
+  expect(verdicts.slice(0, 3)).toEqual([
+    "undecided: messages are reordered",
+    "holds: a message is duplicated",
+    "undecided: a message is lost",
+  ]);
+});
 
 it("repeats no search that the draft has made itself", () => {
   const faults = "{ crashes: 1, drops: 1, duplicates: 1 }";

@@ -65,6 +65,16 @@ it("gives each further search its own time", async () => {
   expect(await report).toEqual({ findings: [] });
 });
 
+it.each([
+  ["falls silent", () => vi.advanceTimersByTimeAsync(30_000)],
+  ["fails", () => post({ kind: "failed", why: "Out of memory" })],
+])("keeps the report on a sound draft if the worker %s in a further search", async (_, mishap) => {
+  const { report } = await start();
+  post({ ...progress, progress: { stage: "loss", states: 0, fallback: { findings: [] } } });
+  await mishap();
+  expect(await report).toEqual({ findings: [] });
+});
+
 it("terminates the worker when the reader stops", async () => {
   const { controller, report } = await start();
   controller.abort(new Error("Stopped"));

@@ -94,6 +94,14 @@ it.each([
   expect(/<findings>[^]*<\/findings>/.exec(requests[1]!)?.[0]).toMatch(finding);
 });
 
+it("a draft that exhausts the sandbox only under a fault that it rules out is saved, with that undecided", async () => {
+  const guard = `if (client.told !== "waiting") return;`;
+  const reply = tandemReply.replace(guard, `if (client.told === "sold out") Array(1e8).fill(client);\n${guard}`);
+  const { requests, saved } = await converse([reply, soundReview]);
+  expect(requests).toHaveLength(2);
+  expect(JSON.stringify(saved)).toContain("could not decide whether it holds if a message is duplicated");
+});
+
 it("another attempt after a failure starts afresh", async () => {
   const { requests, retry } = await converse(["Nothing."]);
   await retry();

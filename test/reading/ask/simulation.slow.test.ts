@@ -127,7 +127,7 @@ describe("a sound draft", () => {
       [`channels: "any"`, `channels: "fifo"`],
       [
         "simplifications: [",
-        `simplifications: ["Differs from the paper: messages arrive in order. Safety depends on it.",`,
+        `simplifications: ["Differs from the paper: messages arrive in order. Safety depends on it (reordering).",`,
       ],
     );
     const conversation = converse(reply, soundReview);

@@ -14,14 +14,14 @@ const found = "The checker found that the property";
 it.each([
   {
     text: "Differs from the paper: messages between two nodes arrive in order.",
-    claim: "Safety depends on it.",
+    claim: "Safety depends on it (reordering).",
     verdict: `${found} still holds if messages are reordered, although the model thinks that safety depends on it.`,
     isWrong: true,
     isMinor: true,
   },
   {
     text: "Differs from the paper: a replica that restarts keeps its state.",
-    claim: "Safety depends on it.",
+    claim: "Safety depends on it (amnesia).",
     verdict: `${found} fails if R1 forgets.`,
     isWrong: false,
     isMinor: false,
@@ -35,7 +35,7 @@ it.each([
   },
   {
     text: "Left out: retries, because no message is ever lost.",
-    claim: "Only the real protocol needs it.",
+    claim: "Only the real protocol needs it (loss).",
     verdict: `${found} still holds if a message is lost. The model thinks that this story never needs it, but the real protocol does.`,
     isWrong: false,
     isMinor: true,
@@ -60,6 +60,41 @@ it.each([
     verdict: "The model thinks that safety depends on it.",
     isWrong: false,
     isMinor: false,
+  },
+  {
+    text: "Left out: state transfer, which a replica needs if messages arrive out of order (reordering).",
+    claim: "Safety depends on it.",
+    verdict: "The model thinks that safety depends on it.",
+    isWrong: false,
+    isMinor: false,
+  },
+  {
+    text: "Left out: recovery. Safety depends on it (after message loss).",
+    claim: "",
+    verdict: "The model thinks that safety depends on it.",
+    isWrong: false,
+    isMinor: false,
+  },
+  {
+    text: "Differs from the paper: the network is reliable.",
+    claim: "Safety depends on it (loss and duplicates).",
+    verdict: `${found} still holds if a message is lost. The model thinks that safety depends on it.`,
+    isWrong: false,
+    isMinor: false,
+  },
+  {
+    text: "Left out: leases, on which the paper's safety depends only for local reads.",
+    claim: "It affects only speed or progress.",
+    verdict: "The model thinks that it affects only speed or progress.",
+    isWrong: false,
+    isMinor: true,
+  },
+  {
+    text: "Left out: batching.",
+    claim: "Safety never depends on it.",
+    verdict: "The model thinks that this story does not depend on it, though the real protocol may.",
+    isWrong: false,
+    isMinor: true,
   },
 ])("$text $claim", ({ text, claim, verdict, isWrong, isMinor }) => {
   const written = `${text} ${claim}`.trim();

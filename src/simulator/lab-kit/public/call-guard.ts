@@ -97,6 +97,8 @@ export class UserCodeGuard implements CallGuard {
   outer: OuterState | undefined;
   /** The first exception that `attempt` caught. */
   thrown: SourceError | undefined;
+  /** The number of exceptions that `attempt` has caught. */
+  thrownCount = 0;
   /** The first message that `warn` was given. */
   warning: string | undefined;
 
@@ -220,6 +222,7 @@ export class UserCodeGuard implements CallGuard {
     } catch (error) {
       const located = this.#locate(error);
       this.thrown ??= located;
+      this.thrownCount++;
       return otherwise(located);
     }
   }

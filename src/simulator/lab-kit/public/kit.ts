@@ -60,6 +60,7 @@ export function loadUserLab(id: string, script: CompiledScript, watch?: Watchdog
     const lab: UserLab = {
       ...withRuleSources(labFromDefinition(guarded, id, calls, observations), source),
       thrown: () => calls.thrown,
+      thrownCount: () => calls.thrownCount,
       halted: () => calls.halted,
       defect: () => calls.defect,
       errorIn: (name, reason) => new SourceError(reason, calls.positionOf(name)),

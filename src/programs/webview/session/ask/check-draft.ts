@@ -35,15 +35,13 @@ export async function checkDraftedLab(
   let cleanUp = (): void => undefined;
   const report = new Promise<DraftedLabReport>((resolve, reject) => {
     const { worker, stop } = startWorker(script, (message) => reject(new Error(message)));
+    let fallback: DraftedLabReport | undefined;
+    const giveUp = (why: string): void => resolve(fallback ?? unrunnable(why));
     const giveUpAfter = (seconds: number) =>
       setTimeout(
-        () =>
-          resolve(
-            unrunnable(
-              `The check was stopped after ${seconds} s. Make the handlers and the picture do less work, and the search smaller.`,
-            ),
-          ),
+        giveUp,
         seconds * 1000,
+        `The check was stopped after ${seconds} s. Make the handlers and the picture do less work, and the search smaller.`,
       );
     let stage: DraftedLabProgress["stage"] | undefined;
     let deadline = giveUpAfter(stageSecondsMax);
@@ -59,7 +57,8 @@ export async function checkDraftedLab(
     worker.addEventListener(
       "message",
       ({ data }: MessageEvent<WorkerMessage<DraftedLabProgress, DraftedLabReport>>) => {
-        if (data.kind !== "progress") return resolve(data.kind === "done" ? data.result : unrunnable(data.why));
+        if (data.kind !== "progress") return data.kind === "done" ? resolve(data.result) : giveUp(data.why);
+        ({ fallback } = data.progress);
         clearTimeout(silence);
         silence = giveUpAfter(silenceSecondsMax);
         if (data.progress.stage !== stage) {

@@ -5,4 +5,7 @@ import type { DraftedLabJob } from "#reading/model/drafted-lab-report";
 import { serveWork } from "../../player/code/worker-messages";
 
 export const serveDraftCheck = (id: string, script: CompiledScript): void =>
-  serveWork((scenes: DraftedLabJob["scenes"]) => checkDraftedLab(() => loadUserLab(id, script), scenes));
+  serveWork(
+    (scenes: DraftedLabJob["scenes"]) => checkDraftedLab(() => loadUserLab(id, script), scenes),
+    ({ fallback }) => fallback !== undefined,
+  );

@@ -5,7 +5,6 @@ import {
   type Context,
   type Latency,
   type LeasePeriod,
-  memoize,
   type NodeId,
   type PhraseFragment,
   regionalLatency,
@@ -192,11 +191,8 @@ export type SpannerWorld = World<SpannerTypes>;
 
 export const groupOf = (replica: NodeId): string => replica.slice(0, 1);
 
-/** Cached because every message needs it. A node's `peers` array is the same object throughout a run. */
-const matesOf = memoize((self: NodeId, peers: readonly NodeId[]) =>
-  peers.filter((peer) => groupOf(peer) === groupOf(self)),
-);
-export const groupPeers = ({ self, peers }: Pick<Here, "self" | "peers">): readonly NodeId[] => matesOf(self, peers);
+export const groupPeers = ({ self, peers }: Pick<Here, "self" | "peers">): readonly NodeId[] =>
+  peers.filter((peer) => groupOf(peer) === groupOf(self));
 
 /** Returns the other group's initial leader, which forwards requests if it no longer leads. */
 export const otherGroupLeader = ({ self, nodes }: Pick<Here, "self" | "nodes">): NodeId | null =>

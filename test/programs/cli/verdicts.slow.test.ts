@@ -42,7 +42,7 @@ const greeting = (members: string): Lab =>
   labFrom({
     "a.lab.ts": `import { protocol } from "./lab-kit";
 export default protocol({
-  title: "Greeting", nodes: ["A", "B"], init: () => ({ n: 0 }), invariants: {},
+  title: "Greeting", nodes: ["A", "B"], init: () => ({ n: 0 }), invariants: { natural: { title: "Natural", holds: ([a]) => a.n >= 0 } },
   onStart: (s, here) => { if (here.self === "A") here.send("B", { type: "Hi" }); },
   onMessage: { Hi: () => ({ n: 1 }) },
   ${members}
@@ -210,12 +210,20 @@ describe("a safety verdict", () => {
   });
 
   it("says that a history property had no operations to judge", async () => {
-    const { out } = await check(greeting('invariants: { lin: { title: "Linearizable", history: "linearizable" } }'));
-    expect(out).toMatch(/Not checked: +Linearizable/);
+    const lab = greeting(
+      'invariants: { lin: { title: "Linearizable", history: "linearizable" } }, faults: { drops: 1 }',
+    );
+    await expect(check(lab)).rejects.toThrow("no operation ever completes");
+    const { code, out } = await check(lab, { parameters: { drops: 1 } });
+    expect([code, out]).toEqual([2, expect.stringMatching(/Not checked: +Linearizable\nno invariant was checked/)]);
+  });
+
+  it("is refused if there is no invariant or goal", async () => {
+    await expect(check(greeting("invariants: {}"))).rejects.toThrow("nothing to check");
   });
 
   it("warns when a handler reads the clock and the file declares no times", async () => {
-    const handler = "onMessage: { Hi: (s, _, __, here) => ({ n: here.now }) }";
+    const handler = "onMessage: { Hi: (s, _, __, here) => ({ n: here.now + 1 }) }";
     expect((await check(greeting(handler))).out).toMatch(/Warning: .*here\.now/);
     expect((await check(greeting(`${handler}, times: [0, 5]`))).out).not.toContain("Warning");
     expect((await check(greeting(""))).out).not.toContain("Warning");
@@ -230,7 +238,7 @@ describe("a safety verdict", () => {
     ["reachable", false],
     ["eventually", true],
   ])("is replaced by the exception of a goal in %s, with its line", async (key, progress) => {
-    const lab = greeting(`${key}: { g: { title: "Goal", holds: ([a]) => a.log.length > 0 } }`);
+    const lab = greeting(`${key}: { g: { title: "Goal", holds: ([a]) => a.n[0].length > 0 } }`);
     await expect(check(lab, { progress })).rejects.toThrow(/^a\.lab\.ts:6: Cannot read properties/);
   });
 });

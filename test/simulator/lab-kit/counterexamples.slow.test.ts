@@ -117,7 +117,7 @@ describe("a slip in the model", () => {
       invariants: { linear: { title: "Linearizable", history: "linearizable" } }`);
 
   it("is reported with its line if a rule is misspelt", async () => {
-    expect((await check(client("here.rules.freshId"))).code).toBe(0);
+    expect((await check(client('here.rules.freshId; here.invoke("read"); here.respond()'))).code).toBe(0);
     const { out } = await check(client("here.rules.freshID"));
     expect(out).toContain("There is no rule “freshID”. The rules are: freshId. (a.lab.ts:4)");
   });

@@ -39,13 +39,9 @@ async function move(folder: string, site: readonly string[], isDryRun: boolean):
   else for (const message of await keepOutOfGit(await readFolders([folder]))) console.error(message);
   if (moved.length > 0 && !isDryRun)
     console.log(`That text is now in ${folder}/members-only, which Git ignores. To put it back, use --undo-move.`);
-  if (left.length > 0)
-    console.log(
-      [
-        "These lines still stop publishing, because only you can say how much is private. Edit them, or run this command in an interactive terminal to choose:",
-        ...left.map(describe),
-      ].join("\n"),
-    );
+  if (left.length === 0) return;
+  console.log("These lines still stop publishing. Edit them, or run this in an interactive terminal to choose:");
+  console.log(left.map(describe).join("\n"));
 }
 
 async function putBack(folder: string): Promise<void> {

@@ -94,10 +94,10 @@ export const withLabelsOnly = (markdown: string, links = readLinks(markdown)): s
   replaceSpans(markdown, links.flatMap(markupOf), () => "");
 
 /** Returns a text with the letters and digits that a page shows, for comparison. Some of its markup stays. */
-export function shownWords(markdown: string, outer?: References): string {
+export function shownWords(markdown: string): string {
   if (!/[[<&\\%]/.test(markdown)) return markdown;
   const { source, paragraphs, definitions } = splitIntoParagraphs(markdown);
-  const references = { ...outer, ...toReferences(definitions) };
+  const references = toReferences(definitions);
   const wordsIn = (text: string): string => {
     const inlines = text.includes("[") ? parseInlines(text, references) : [];
     const unshown = inlines.flatMap((inline) =>
@@ -120,14 +120,6 @@ export function linesWithoutCode(markdown: string, blocks = readIntendedBlocks(m
   const lines = splitIntoLines(blankSpans(markdown, readCodeSpans(markdown, blocks)));
   return lines.map((line, at) => (fenced.has(at) ? "" : line));
 }
-
-/** Returns the `referenceKey` of each definition that a link, a picture or a footnote's mark refers to. */
-export const usedReferences = (markdown: string): ReadonlySet<string> =>
-  new Set(
-    readInlines(markdown).flatMap((inline) =>
-      isLink(inline) || inline.kind === "footnote" ? (inline.reference ?? []) : [],
-    ),
-  );
 
 const shifted = <S extends Span>(span: S, offset: number): S => ({
   ...span,

@@ -15,11 +15,7 @@ export interface Comment extends Span {
   readonly overruns: number | undefined;
 }
 
-/** Returns the offset at which the comment that opens at `from` ends, if that is not its first closing mark. */
-type CommentEnd = (markdown: string, from: number) => number | undefined;
-
-export const mayHaveComment = (markdown: string): boolean =>
-  [...commentMarks.keys()].some((mark) => markdown.includes(mark));
+const mayHaveComment = (markdown: string): boolean => [...commentMarks.keys()].some((mark) => markdown.includes(mark));
 
 /** The comments that are part of a session's syntax, each on a line of its own. They hold ids and titles. */
 const syntaxComment =
@@ -34,6 +30,7 @@ const directive = new RegExp(
   String.raw`<!--\s*(?:${[
     String.raw`/?(?:toc|tocstop|more|truncate|end ?toc|no ?toc|omit (?:in|from) toc|(?:vim-)?markdown-toc(?: GFM)?|mdformat-toc (?:start|end)[ \w=-]*)`,
     String.raw`(?:markdownlint|textlint|markdown-link-check|lint|prettier|oxfmt|dprint|deno-fmt|alex|cspell|spell-?checker|vale|ltex)[ :-]+(?:disable|enable|ignore|restore|capture|on|off)(?:-(?:next|line|file|start|end))*(?: +(?:MD\d+|[a-z\d]+(?:-[a-z\d]+)+),?)*`,
+    String.raw`toc(?: \w+[:=]\w+)+|cspell:(?:ignore|words)(?:,? [\w-]+)+|vale [\w.]+ = (?:yes|no)`,
     String.raw`(?:START|END) doctoc generated TOC please keep comment here to allow auto update|DON'T EDIT THIS SECTION, INSTEAD RE-RUN doctoc TO UPDATE`,
     "",
   ].join("|")})\s*-->`,
@@ -53,7 +50,7 @@ const isCode = (block: Block): boolean =>
  * The lines of `markdown` must end in "\n". Marks that are escaped or in code open no comment, but an indented
  * block that is a single "%%" comment is one. So is a diagram's comment.
  */
-export function findComments(markdown: string, blocks?: readonly Block[], endAt?: CommentEnd): readonly Comment[] {
+export function findComments(markdown: string, blocks?: readonly Block[]): readonly Comment[] {
   if (!mayHaveComment(markdown)) return [];
   const offsets = lineOffsets(markdown.split("\n"));
   const offsetOf = (line: number): number => offsets[line] ?? markdown.length;
@@ -83,7 +80,7 @@ export function findComments(markdown: string, blocks?: readonly Block[], endAt?
           comments.push({ from: from + index, to: from + index + text.length, isClosed: true, overruns: undefined });
     } else if (closing !== undefined) {
       const at = markdown.indexOf(closing, marks.lastIndex);
-      const end = endAt?.(markdown, from) ?? (at < 0 ? Infinity : at + closing.length);
+      const end = at < 0 ? Infinity : at + closing.length;
       marks.lastIndex = Math.min(end, markdown.length);
       const to = marks.lastIndex;
       const overruns = isInLeaf && to > offsetOf(leaf.end) ? offsetOf(leaf.end) : undefined;
@@ -102,22 +99,17 @@ export function outsideComments(lines: readonly string[]): (line: number) => boo
   return (line) => !comments.some(({ from, to }) => from < (offsets[line] ?? 0) && (offsets[line] ?? 0) < to);
 }
 
-/** Returns what lies outside `removed`, which must be ascending. The space before a gap goes if another follows. */
-export function spansOutside(text: string, removed: readonly Span[]): readonly Span[] {
-  const spans: Span[] = [];
+/** `removed` must be ascending. The space before a gap goes if another follows. */
+export function withoutSpans(text: string, removed: readonly Span[]): string {
+  let result = "";
   let at = 0;
   for (const { from, to } of removed) {
     const isPadded = /^\S $/.test(text.slice(Math.max(from - 2, at), from)) && /^\s?$/.test(text.charAt(to));
-    if (from > at) spans.push({ from: at, to: isPadded ? from - 1 : from });
+    if (from > at) result += text.slice(at, isPadded ? from - 1 : from);
     at = Math.max(at, to);
   }
-  return [...spans, { from: at, to: text.length }];
+  return result + text.slice(at);
 }
-
-export const withoutSpans = (text: string, removed: readonly Span[]): string =>
-  spansOutside(text, removed)
-    .map(({ from, to }) => text.slice(from, to))
-    .join("");
 
 /** No renderer shows a diagram's comments, so a way out drops them. Every line keeps its number. */
 export function withoutDiagramComments(markdown: string): string {
@@ -132,14 +124,13 @@ export function withoutDiagramComments(markdown: string): string {
     .join("");
 }
 
-export function withoutComments(markdown: string, endAt?: CommentEnd): string {
+export function withoutComments(markdown: string): string {
   if (!mayHaveComment(markdown)) return markdown;
   const original = markdown.replace(/\r\n?/g, "\n");
   let text = original;
   // A comment that overruns its block must be removed first, so that the rest parses as it was meant.
-  const firstOverrun = (): Comment | undefined =>
-    findComments(text, undefined, endAt).find(({ overruns }) => overruns !== undefined);
+  const firstOverrun = (): Comment | undefined => findComments(text).find(({ overruns }) => overruns !== undefined);
   for (let first = firstOverrun(); first; first = firstOverrun()) text = withoutSpans(text, [first]);
-  const result = withoutSpans(text, findComments(text, undefined, endAt));
+  const result = withoutSpans(text, findComments(text));
   return result === original ? markdown : result;
 }

@@ -1,8 +1,8 @@
 // Finds details that rarely belong on a public website: email addresses, telephone numbers and internal links.
 
-const email = /[\w.+'-]{1,64}@[\w-]+(?:\.[\w-]+)+/g;
-/** A group publishes its own address on purpose. */
-const listAddress = /^(?:[\w.+-]*[.-])?(?:group|club|seminar)@|@(?:lists\.|googlegroups\.com$|groups\.io$)/i;
+const email = /[\w.+'-]{1,64}@[\w-]+(?:\.[\w-]+)*\.[a-z][\w-]*/gi;
+/** A group publishes its own address on purpose, and a repository's is no person's. */
+const listAddress = /^git@|^(?:[\w.+-]*[.-])?(?:group|club|seminar)@|@(?:lists\.|googlegroups\.com$|groups\.io$)/i;
 const url = /https?:\/\/([^\s/:?#)\]>]+)[^\s)\]>]*/gi;
 const internalHost =
   /^(?!localhost$)[^.]+$|^(?:wiki|intranet|confluence|jira|10|192\.168)\.(?!.*\.org$)|(?:^|\.)(?:internal|corp|local|lan|intra)(?:\.|$)|(?:atlassian\.net|sharepoint\.com|notion\.so|(?<!^join\.)slack\.com)$/i;

@@ -35,7 +35,7 @@ const otherMarks = [
   /\b(?:off[ -]the[ -]record(?! messag)|eyes only|(?:remove|delete)(?: this)? before (?:post|publish|shar)ing)\b/i,
   // A bracket that opens with a label, and a table's or a spreadsheet's column.
   /\[(?:private|confidential|internal):|(?:^|[,;\t|])\s*"?(?:private|confidential|internal)[ _-](?:notes?|comments?|remarks)"?\s*(?:[,;\t|]|$)/i,
-  /\|[^|]*\(internal\)\s*\|/i,
+  /\(internal\)\W*(?:\||$)|^#+ (?:internal|for (?:the )?organi[sz]ers)\W*$/i,
   // Comments from Word, CriticMarkup and Google Docs.
   /\]\{\.comment-start\b|\{>>|^\\?\[[a-z]{1,2}\\?\]\p{Lu}/u,
   new RegExp(

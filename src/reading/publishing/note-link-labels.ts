@@ -1,7 +1,6 @@
 // The labels of links to notes. We label a link by the note's place, but a label in a file may be a copy of the
 // note's first words, which may be private.
-import { replaceSpans } from "../markdown/spans";
-import { findWikiLinks, writeWikiLink } from "../markdown/wiki-links";
+import { findWikiLinks } from "../markdown/wiki-links";
 import type { Note } from "../model/note";
 
 const plainLabel = "note";
@@ -12,9 +11,8 @@ export const noteLinkLabel = ({ citation }: Pick<Note, "citation">): string =>
 
 export const hasNoteLink = (text: string): boolean => text.includes("#^n-");
 
-/** Replaces each label that may be a copy. */
-export const withoutCopiedLabels = (text: string): string =>
-  replaceSpans(text, findWikiLinks(text), (link) => {
-    const isKept = !/#\^n-[\w-]+\s*$/.test(link.target) || link.bar === "" || placeLabel.test(link.label);
-    return isKept ? undefined : writeWikiLink({ ...link, label: plainLabel });
-  });
+/** Whether a text has a link to a note whose label may be a copy. */
+export const hasCopiedLabel = (text: string): boolean =>
+  findWikiLinks(text).some(
+    ({ target, bar, label }) => /#\^n-[\w-]+\s*$/.test(target) && bar !== "" && !placeLabel.test(label),
+  );

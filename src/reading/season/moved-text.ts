@@ -186,8 +186,7 @@ export const textsAfterMove = (
   ]);
 
 /** A session must still list its readings when the last one has moved. */
-export const withEmptyReadings = (text: string): string =>
-  text.replace(/^readings:[ \t]*\n(?=---\n|\w+:)/m, "readings: []\n");
+const withEmptyReadings = (text: string): string => text.replace(/^readings:[ \t]*\n(?=---\n|\w+:)/m, "readings: []\n");
 
 /** Removes whole lines, and the blank line that would otherwise be doubled. */
 export function withoutLines(text: string, { start, end }: { readonly start: number; readonly end: number }): string {

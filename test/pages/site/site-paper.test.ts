@@ -19,6 +19,7 @@ import { projectRoot } from "#test/editor/paths";
 import { takePicture } from "#test/editor/picture";
 import { WAIT_MS } from "#test/editor/timeouts";
 import { step } from "#test/editor/step";
+import { moveAsOrganiser } from "#test/programs/site/publishable";
 import { ferryPdf, ferryTitle } from "#test/support/papers/ferry";
 import { sessionOnFerry } from "#test/support/papers/ferry-folder";
 import { relayPdf } from "#test/support/papers/relay";
@@ -76,8 +77,9 @@ beforeAll(async () => {
     "## §2.1 Sealing\n\n> [Why twelve seconds?](lab:none)\n\n> A lease lasts twelve seconds\n\nClocks drift.\n",
   );
   const args = [join(projectRoot, "dist/cli.js"), "site", "sessions/winter", "sessions/spring", "--out", "site"];
-  for (const more of [["--move-private"], []])
-    execFileSync(process.execPath, [...args, ...more], { cwd: project.root, stdio: "pipe" });
+  const folders = ["winter", "spring"].map((name) => join(project.root, "sessions", name));
+  for (const folder of folders) await moveAsOrganiser(folder, Date.now(), folders);
+  execFileSync(process.execPath, args, { cwd: project.root, stdio: "pipe" });
   preview = await startPreviewServer(project.out);
 });
 afterAll(() => {

@@ -137,7 +137,7 @@ it.each([
     "[this](https://a.example/sessions/club/s1.html#section-secret-private)",
   ],
 ])("withholds the private words in another session's link to %s", (_, first, link) =>
-  expectOnlyPlain(season(`Text.\n\n${first}\n`, {}, "Members", `PLAIN ${link}\n`), "2.md"),
+  expectOnlyPlain(season(`Text.\n\n${first}\n`, {}, "Members", `PLAIN\n\n${link}\n`), "2.md"),
 );
 
 it("keeps the links to another session's public headings and passages", async () => {

@@ -15,7 +15,7 @@ const registry = { lab: () => undefined, ids: [] };
 /** Takes the choice with the most "qq" words and no "zz" word for each mark, and a comment within a line by itself. */
 function withoutMarkedText(text: string, whole: string): string {
   const moved = movedTextBetween(whole, text);
-  const [leftover] = leftoverLines(text, moved, hiddenPointsIn(moved, text));
+  const [leftover] = leftoverLines(text, moved, hiddenPointsIn(moved));
   const doubts = findDoubts(text).filter(({ kind }) => kind !== "call");
   const doubt = doubts[0] ?? (leftover === undefined ? undefined : ({ line: leftover, kind: "repeat" } as const));
   if (!doubt) return text;

@@ -42,7 +42,8 @@ const countOf = (words: RegExp, { text }: Move): number => text.match(words)?.le
 export const choiceAmong = (moves: readonly Move[]): Move | undefined => {
   const secrets = (move: Move): number => countOf(/secret|qq|Ann\b/gi, move);
   const fitting = moves.filter((move) => countOf(/PLAIN|PUBLIC|zz/g, move) === 0);
-  return fitting.toSorted((one, other) => secrets(other) - secrets(one))[0] ?? moves[0];
+  const range = fitting.find(({ label }) => label.includes("closing mark"));
+  return range ?? fitting.toSorted((one, other) => secrets(other) - secrets(one))[0] ?? moves[0];
 };
 
 /** Runs Move Private Text, and answers every question with "private". */

@@ -24,6 +24,7 @@ it.each([
   ["a||1. b||Chase the presenter. #private x||a", "a||1. b||a"],
   ["a||The presenter is ill, and|may not come. #private||b", "a||b"],
   ["- a|- x #private|  - y|- b", "- a|- b"],
+  ["- a|- x #private||b", "- a||b"],
   ["¦ a ¦|¦-¦|¦ x #private ¦|¦ b ¦", "¦ a ¦|¦-¦|¦ b ¦"],
   ["a||> [!private]|> x||b", "a||b"],
   ["a||::: point p|x? #private||y|:::||b", "a||b"],

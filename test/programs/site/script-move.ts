@@ -13,6 +13,6 @@ export function afterScriptMove(source: string, whole = source): { readonly text
   const lines = answers.find(({ isCertain }) => isCertain)?.moves[0]?.lines;
   if (lines) return afterScriptMove(withoutLines(text, lines), whole);
   const moved = movedTextBetween(whole, text);
-  const hasLeftovers = leftoverLines(text, moved, hiddenPointsIn(moved, text)).length > 0;
+  const hasLeftovers = leftoverLines(text, moved, hiddenPointsIn(moved)).length > 0;
   return { text, stops: answers.length > 0 || hasLeftovers || text.split("\n").some(privateAnchorTest(moved, text)) };
 }

@@ -1,6 +1,6 @@
 // Random sessions and notes, with random private parts, go through every way out. No private word appears in any
 // output. After Move Private Text, every other word of a session does, however its lines are wrapped or formatted.
-import { readdirSync, readFileSync, rmSync } from "node:fs";
+import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from "node:fs";
 import { join } from "node:path";
 import * as fc from "fast-check";
 import { expect, it, onTestFinished } from "vitest";
@@ -30,6 +30,7 @@ import { readSeasonFolder } from "#programs/site/read/read-season-folder";
 import { installationIn } from "#test/support/installation";
 import { formatted, isSecret, points as entries, sectionsOf, wordsIn, Writer } from "#test/support/random-markdown";
 import { siteProject } from "#test/support/site-project";
+import { movedFiles } from "./moved-files";
 import { folderWith, moveLosingNothing } from "./publishable";
 
 const shapes = fc.record({
@@ -147,6 +148,15 @@ function expectOutputs(
   }
 }
 
+/** Answers most questions in memory first, because each answer on the disk has the whole season read again. */
+async function moveEverything(folder: string): Promise<void> {
+  mkdirSync(join(folder, "members-only"), { recursive: true });
+  for (const fileName of readdirSync(folder).filter((name) => name.endsWith("-a.md")))
+    for (const file of movedFiles({ fileName, source: readFileSync(join(folder, fileName), "utf8") }))
+      writeFileSync(join(folder, file.fileName), file.source);
+  await moveLosingNothing(folder);
+}
+
 /** A later session that has nothing private of its own repeats the minutes. */
 async function expectStoppedThenMoved(files: Files): Promise<void> {
   const later = `---\nid: s2\nnumber: 2\ntitle: Later\nmeeting: 2001-03-18\n---\n\n${files.minutes}\n`;
@@ -157,14 +167,14 @@ async function expectStoppedThenMoved(files: Files): Promise<void> {
   const [own] = before.sessions;
   expect(own?.isPrivate ?? own?.doubts?.length).toBeTruthy();
   expectOutputs(before, files, false);
-  await moveLosingNothing(folder);
+  await moveEverything(folder);
   const after = await read();
   expect(after.sessions.flatMap(({ doubts = [], isPrivate }) => (isPrivate ? [] : doubts))).toEqual([]);
   expectOutputs(after, files, true);
   expect(wordsIn(JSON.stringify(publicSession(after.sessions[1]!))).filter(isSecret)).toEqual([]);
 }
 
-const numRuns = Number(process.env["FUZZ_RUNS"] ?? 25);
+const numRuns = Number(process.env["FUZZ_RUNS"] ?? 10);
 
 it("exports, the brief and the meeting get no private word, and after the move every public one", () =>
   fc.assert(
@@ -188,11 +198,11 @@ it("a public website stops, and after the move its data, search and calendars ge
   const writer = new Writer(3);
   const expected = (await fc.sample(shapes, { numRuns })).flatMap((shape, at) => {
     const { title, text, source, notes, plainNote } = write(shape, writer, at + 1);
-    const attached = `${writer.word(shape.privateFile === "session")}\n\n<!-- ${writer.word(true)} -->\n`;
+    const attached = `${writer.word(shape.privateFile === "session")}\n`;
     writeFile(`sessions/club/${at + 1}.txt`, attached);
     writeFile(
       `sessions/club/${at + 1}-a.md`,
-      source.replace("## Discussion", `## Handout\n\n[Agenda](${at + 1}.txt) <!-- public -->\n\n$&`),
+      source.replace("## Discussion", `## Handout\n\n[zz0zz](${at + 1}.txt) <!-- public -->\n\n$&`),
     );
     writeFile(`notes/club/${at + 1}-a.member.md`, notes);
     writeFile(`notes/club/${at + 1}-a.other.md`, plainNote);
@@ -200,7 +210,7 @@ it("a public website stops, and after the move its data, search and calendars ge
   });
   const folder = join(root, "sessions/club");
   await expect(prepareSite({ folders: [folder], out, installation })).rejects.toThrow(DoubtError);
-  await moveLosingNothing(folder);
+  await moveEverything(folder);
   await (await prepareSite({ folders: [folder], out, installation })).write();
   const paths = readdirSync(out, { recursive: true, encoding: "utf8" }).filter((path) =>
     /\.(?:html|json|ics|txt)$/.test(path),

@@ -225,8 +225,13 @@ async function runSite(option: string): Promise<void> {
   const { code, text } = await runCapturing("site", season(), option);
   if (code !== 0) throw new Error(text);
 }
+/** The header of a moved passage quotes the lines around it, which is no copy. */
+const withoutHeaders = (text: string): string => text.replace(/^<!-- moved .*/gm, "");
 const copiesOf = (text: string, files: Files): number =>
-  Object.entries(files).reduce((sum, [name, all]) => sum + (name.endsWith(".md") ? all.split(text).length - 1 : 0), 0);
+  Object.entries(files).reduce(
+    (sum, [name, all]) => sum + (name.endsWith(".md") ? withoutHeaders(all).split(text).length - 1 : 0),
+    0,
+  );
 
 describe.each<Fault>(["error", "short write", "kill"])("after each %s", (fault) => {
   it.each([

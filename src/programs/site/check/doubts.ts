@@ -129,11 +129,7 @@ function moveMinutes(file: StoredFile, minutes: string, extent: Extent): readonl
   const later = withLineFeeds(readTextSync(join(file.folder, target)) ?? "");
   const lines = later.split("\n");
   const { start = 0, end = 0 } = findMinutes(lines) ?? {};
-  const isOneSection =
-    lines
-      .toSpliced(start, end - start)
-      .join("")
-      .trim() === "";
+  const isOneSection = lines.every((each, at) => (start <= at && at < end) || each.trim() === "");
   const texts = new Map([
     [target, isOneSection ? withMinutesSection(`${minutes}\n`, later) : endingInBlankLine(minutes) + later],
     [file.fileName, keepingLineEndings(file.source, (source) => withoutLines(source, extent))],
@@ -197,11 +193,10 @@ function movesOf(file: StoredFile, line: number, kind: DoubtKind, isMarked: bool
     line < (findFrontMatter(source)?.bodyLine ?? 0) && lines.findLast((each, at) => at <= line && /^\w/.test(each));
   if (kind === "label" && field && fieldOfFile.test(field))
     return { moves: file.fileName === "season.md" ? [] : [moveWhole(file)] };
-  if (kind !== "comment" && !(isKnown && field && hasCommentMark(moves[0]?.text ?? "")))
-    return { moves, isCertain: isKnown && isMarked };
-  return {
-    moves: choices.some(({ label }) => /comment|closing/.test(label)) ? moves : [...moveComments(file, line), ...moves],
-  };
+  const hasComment = kind === "comment" || (field && hasCommentMark(moves[0]?.text ?? ""));
+  if (!hasComment) return { moves, isCertain: isKnown && isMarked };
+  const isInline = !choices.some(({ label }) => /comment|closing/.test(label));
+  return { moves: [...(isInline ? moveComments(file, line) : []), ...moves] };
 }
 
 /** Within a value that takes several lines, a YAML comment would be text. */
@@ -232,10 +227,7 @@ function declarePublic(file: StoredFile, line: number, kind: DoubtKind): Answer 
     return editing(file, lines.slice(listing.start, listing.end).join("\n"), () => answered);
   }
   if (kind === "tag") return replacing(withoutPrivateTags(text).trimEnd());
-  if (kind === "comment")
-    return replacing(
-      source.split("%%").length === 2 && text.includes("%%") ? text.replace("%%", "\\%%") : withPublicComments(text),
-    );
+  if (kind === "comment") return replacing(withPublicComments(text));
   const [yaml, at] = isYaml(file) ? [`---\n${source}\n---\n`, line + 1] : [source, line];
   if (at < (findFrontMatter(yaml)?.bodyLine ?? 0) && takesYamlComment(yaml, at)) return replacing(`${text} # public`);
   return replacing(text.replace(/(?:\s*\|)?\s*$/, (end) => ` ${publicComment}${end}`));

@@ -4,6 +4,7 @@ import { lettersAndDigits } from "#base/text";
 import { safeDecodeUri } from "#reading/model/anchor";
 import type { PlanStep } from "#reading/model/session";
 import { withoutComments } from "#reading/publishing/comments";
+import { publicComment } from "#reading/publishing/gate";
 import { withoutPrivateTags } from "#reading/publishing/privacy";
 import { stepNamedBy } from "#reading/remarks/remark-blocks";
 import { isCue } from "./reach";
@@ -31,20 +32,20 @@ interface HiddenPoints {
 }
 
 /** Returns a season's private questions. */
-export const hiddenPointsIn = (moved: string, shown: string): HiddenPoints => ({
-  ids: hiddenIds(moved, shown, /^[\s>]*:{3,}\s*point\s+([\w.-]+)/gm),
-  questions: [...hiddenIds(moved, shown, /^[\s>]*:{3,}\s*point\s.*\s+(\S.*)/gm)]
+export const hiddenPointsIn = (moved: string): HiddenPoints => ({
+  ids: hiddenIds(moved, "", /^[\s>]*:{3,}\s*point\s+([\w.-]+)/gm),
+  questions: [...hiddenIds(moved, "", /^[\s>]*:{3,}\s*point\s.*\s+(\S.*)/gm)]
     .map((question) => lettersAndDigits(withoutPrivateTags(question)))
     .filter(Boolean),
 });
 
-/** Minutes that are written by hand name their question, or its id, in a heading, in bold or in a numbered item. */
+/** Minutes that are written by hand repeat their question on a line of its own, or have its id in a title. */
 function isTitleOf(line: string, { ids, questions }: HiddenPoints): boolean {
-  const title = /^(?:#+ |\*\*|<!--|\d+[.)] )(?:Q(?:uestion)? ?\d+\W+)?(.*)/.exec(line)?.[1] ?? "";
+  const title = /^(?:#+ |\*\*|<!--|\d+[.)] )?(?:Q(?:uestion)? ?\d+\W+)?(.*)/.exec(line)?.[1] ?? "";
   const words = [title, title.replace(/\(.*\)\s*$/, "")].map(lettersAndDigits);
   return (
     questions.some((each) => words.includes(each)) ||
-    (/^\D/.test(line) && mentions(title, /([\w-]+(?:\.[\w-]+)+)/g, ids))
+    (/^(?:#|\*\*|<!--)/.test(line) && mentions(title, /([\w-]+(?:\.[\w-]+)+)/g, ids))
   );
 }
 
@@ -54,7 +55,7 @@ export function leftoverLines(text: string, moved: string, points: HiddenPoints)
   const labels = hiddenIds(moved.toLowerCase(), text.toLowerCase(), /\[([^[\]]+)\](?!:)/g);
   const isLeftover = (line: string): boolean =>
     mentions(line, pointReference, points.ids) ||
-    (points.ids.size > 0 && isTitleOf(line, points)) ||
+    (points.ids.size > 0 && !line.includes(publicComment) && isTitleOf(line, points)) ||
     mentions(line, entryReference, entries) ||
     mentions(line.toLowerCase(), /^\s*\[([^[\]]+)\]:/g, labels);
   return text.split("\n").flatMap((line, at) => (isLeftover(line) ? at : []));
@@ -83,12 +84,12 @@ export function linesOnPrivateSteps(
 }
 
 /** Captures the anchor of a link to a page or a session. */
-const anchor = /(?:\.md|\.html|session:[\w-]+|\]\(|\]:\s*|href=["']|\[\[[^\]#]*)#(?::~:text=)?([^\s)\]"'|>]+)/gi;
+const anchor = /(?:(?:\.md|\.html|session:[\w-]+|\]\(|\]:\s*|href=["']|\[\[[^\]#]*)#|&at=)([^\s)\]"'|>]+)/gi;
 const word = /(\p{L}{2,})/gu;
 
 /** Returns a test for the lines with a link whose anchor spells out a word that only private text has. */
 export function privateAnchorTest(moved: string, shown: string): (line: string) => boolean {
-  const prose = `section minutes ${shown.replace(/^.*[^\s#] ?#.*/gm, "")}`;
+  const prose = `section minutes text ${shown.replace(/^.*(?:[^\s#] ?#|&at=).*/gm, "")}`;
   const hidden = hiddenIds(moved.toLowerCase(), prose.toLowerCase(), word);
   return (line) =>
     captures(line, anchor).some((each) => mentions(safeDecodeUri(safeDecodeUri(each)).toLowerCase(), word, hidden));

@@ -30,8 +30,8 @@ const depthOf = (line: string): number => line.search(/\S|$/) + (/^\s*-\s/.test(
 function withNested(lines: readonly string[], start: number, limit = lines.length): Extent {
   const isOutside = (line: string, at: number): boolean =>
     at >= limit || (at > start && hasText(line) && depthOf(line) <= depthOf(lines[start] ?? ""));
-  const end = lines.findIndex(isOutside);
-  return { start, end: end < 0 ? limit : end };
+  const next = lines.findIndex(isOutside);
+  return { start, end: lines.slice(0, next < 0 ? limit : next).findLastIndex(hasText) + 1 };
 }
 
 const known = (label: string, extent: Extent): Reach => ({ choices: [{ ...extent, label }], isKnown: true });
@@ -49,11 +49,8 @@ const namingField = /^[\s{-]*["']?(?:id|title|ask|read|reading|private|tags?)\b/
 /** `limit` is the line at which the YAML ends. */
 export function reachInYaml(lines: readonly string[], line: number, limit: number): Reach {
   if (/^\s*#/.test(lines[line] ?? "") && line + 1 < limit) {
-    const below = reachInYaml(lines, line + 1, limit).choices.map((each) => [
-      each.label,
-      { start: Math.min(line, each.start), end: each.end },
-    ]);
-    return unknown(lines, Object.fromEntries(below) as Record<string, Extent>);
+    const { choices } = reachInYaml(lines, line + 1, limit);
+    return { choices: choices.map((each) => ({ ...each, start: Math.min(line, each.start) })), isKnown: false };
   }
   const innermost = (opening: RegExp): Extent | undefined =>
     [...lines.keys()]
@@ -102,18 +99,16 @@ const isAttachment = (text: string): boolean =>
 
 /** Such a section may be part of the minutes above it. */
 const continuesMinutes =
-  /^\W*(?:decisions?|action(?:s| items| points)|next steps|attend\w+|present|apologies|outcomes?|to.?dos?|AOB|.*other business)\W*$/i;
+  /^#+ .*\b(?:decisions?|actions?|next steps|attend|present\b|apolog|outcome|to.?do|AOB|business)/i;
 
 /** The blocks of a Markdown text that has line feeds. */
 class Outline {
   readonly lines: readonly string[];
   readonly #top: readonly Block[];
-  readonly #bodyLine: number;
 
-  constructor(source: string) {
+  constructor(source: string, bodyLine: number) {
     this.lines = source.split("\n");
-    this.#bodyLine = findFrontMatter(source)?.bodyLine ?? 0;
-    this.#top = readIntendedBlocks(this.lines.map((each, at) => (at < this.#bodyLine ? "" : each)).join("\n"));
+    this.#top = readIntendedBlocks(this.lines.map((each, at) => (at < bodyLine ? "" : each)).join("\n"));
   }
 
   textOf = ({ start, end }: Extent): string => this.lines.slice(start, end).join("\n");
@@ -139,20 +134,22 @@ class Outline {
     return { ...block, end: Math.max(block.end, withNested(this.lines, block.start, limit).end) };
   }
 
-  /** Returns the blocks beside the one at `line`, within its container if it has one, and the line where they end. */
-  siblingsAt(line: number): { readonly blocks: readonly Block[]; readonly end: number } {
-    const { start } = this.blockAt(line);
-    const parent = this.holding(line).findLast((each) => each.kind === "container" && each.start < start);
-    if (parent?.kind !== "container") return { blocks: this.#top, end: this.lines.length };
-    return { blocks: parent.children, end: parent.end - Number(parent.isClosed) };
+  /** Returns the block at `line`, the blocks beside it within its container, and the line at which they end. */
+  around(line: number) {
+    const block = this.blockAt(line);
+    const parent = this.holding(line).findLast((each) => each.kind === "container" && each.start < block.start);
+    const blocks = parent?.children ?? this.#top;
+    const end = parent?.kind === "container" ? parent.end - Number(parent.isClosed) : this.lines.length;
+    const previous = blocks.findLast((each) => each.end <= block.start);
+    return { block, blocks, end, previous, next: blocks.find(({ start }) => start >= block.end) };
   }
 
-  /** Returns the line at which the section around `line` ends. `isPart` keeps a later heading in that section. */
-  sectionEnd(line: number, isPart = (_title: string) => false): number {
-    const { blocks, end } = this.siblingsAt(line);
+  /** Returns the line at which the section around `line` ends. */
+  sectionEnd(line: number): number {
+    const { blocks, end } = this.around(line);
     const headings = blocks.filter((block) => block.kind === "heading");
     const level = headings.findLast(({ start }) => start <= line)?.level ?? 6;
-    const next = headings.find((each) => each.start > line && each.level <= level && !isPart(each.text));
+    const next = headings.find((each) => each.start > line && each.level <= level);
     return next ? this.#withSyntaxAbove(next.start) : end;
   }
 
@@ -177,36 +174,32 @@ class Outline {
 }
 
 /** Whether the tag or the detail in `block` can only be about that block. */
-function standsAlone(outline: Outline, block: Block, line: number, kind: DoubtKind): boolean {
-  const { blocks } = outline.siblingsAt(block.start);
-  const previous = blocks.findLast(({ end }) => end <= block.start);
-  const next = blocks.find(({ start }) => start >= block.end);
+function standsAlone(outline: Outline, line: number, kind: DoubtKind): boolean {
+  const { block, previous, next } = outline.around(line);
   const text = withoutPrivateTags(outline.textOf(block));
   const [first = "", ...others] = text.trim().split("\n");
   const isProse = (other: Block): boolean =>
     other.kind === "paragraph" &&
     !/^(?:\s|\*[^*]|_[^_])/.test(outline.textOf(other)) &&
     !isAttachment(outline.textOf(other));
-  const isLast = !blocks.some(({ start, end }) => start <= block.start && block.end < end);
+  const isOwnPart = (other: Block): boolean =>
+    other.kind === "container" && (other.name === "point" || block.kind !== "item");
   const endsSection = !next || next.kind === "heading" || next.kind === "rule";
+  const isLast = !outline.holding(block.end).some(({ start, kind }) => start <= line && kind !== "container");
   // A list, a picture or a listing may continue the block above it.
-  const leadsOn = isLast && !endsSection && !(next.start > block.end && (isProse(next) || next.kind === "container"));
-  if (block.kind === "definition") return true;
-  if (block.kind === "container")
-    return (
-      block.isClosed && (block.name === "point" || line === block.start) && (!leadsOn || next.kind === "container")
-    );
+  const leadsOn = isLast && !endsSection && !(next.start > block.end && (isProse(next) || isOwnPart(next)));
+  if (block.kind === "definition" || outline.holding(line).at(-1)?.kind === "heading")
+    return block.kind === "definition";
+  if (block.kind === "container") return block.isClosed && (block.name === "point" || line === block.start) && !leadsOn;
   const ownWords = block.kind === "item" ? first : text;
   if (leadsOn || rangeMark.test(outline.textOf(block)) || pointsElsewhere.test(ownWords) || isCue(first)) return false;
+  if (block.kind === "quote") return /^>\s*\[!private|\w.*#private/i.test(outline.lines[block.start] ?? "");
   // A tag on a line of its own may be about the text on either side.
-  if (/^[\s>]*(?:#\S+\s*)+$/.test(outline.lines[line] ?? "")) return false;
-  if (isAttachment(ownWords) && !/^>\s*\[!private/i.test(outline.textOf(block))) return false;
-  if (block.kind === "item" || block.kind === "row") return true;
-  if (block.kind === "quote") return /^>\s*\[!private|#private/i.test(outline.lines[block.start] ?? "");
-  if (block.kind !== "paragraph" || /<(?:details|div|aside)\b/i.test(outline.textOf({ start: 0, end: block.start })))
-    return false;
+  if (isAttachment(ownWords) || /^[\s>]*(?:#\S+\s*)+$/.test(outline.lines[line] ?? "")) return false;
+  if (block.kind !== "paragraph") return block.kind === "item" || block.kind === "row";
+  if (/<(?:details|div|aside)\b/i.test(outline.textOf({ start: 0, end: block.start }))) return false;
   // A line that starts a sentence may be a separate statement, and a few words without a full stop may be a title.
-  if (others.some((line) => !/^\s*(?:\p{Ll}[\p{L}\p{N}'’-]*(?:[\s,.;!?]|$)|$)/u.test(line))) return false;
+  if (others.some((each) => !/^\s*(?:\p{Ll}[\p{L}\p{N}'’-]*(?:[\s,.;!?]|$)|$)/u.test(each))) return false;
   if (kind !== "tag") return !/[.!?]\s+\p{Lu}/u.test(text);
   const isTitle = !endsSection && !/[.!?]/.test(text) && text.trim().split(/\s+/).length <= 8;
   const isCaption = previous && !isProse(previous) && !["heading", "list", "container"].includes(previous.kind);
@@ -221,76 +214,60 @@ export const isCue = (line = ""): boolean => /^ {0,3}> *\[(?!!)/.test(line);
 
 /** `source` is Markdown with line feeds. In a file of remarks, a tag or a detail covers its whole remark. */
 export function reachOf(source: string, line: number, kind: DoubtKind, isRemarks = false): Reach {
-  const outline = new Outline(source);
-  const { lines } = outline;
   const { bodyLine = 0 } = findFrontMatter(source) ?? {};
+  const outline = new Outline(source, bodyLine);
+  const { lines } = outline;
   if (line < bodyLine) return reachInYaml(lines, line, bodyLine - 1);
-  const block = outline.blockAt(line);
-  const { blocks, end: last } = outline.siblingsAt(line);
-  const next = blocks.find(({ start }) => start >= block.end);
-  const previous = blocks.findLast(({ end }) => end <= block.start);
+  const { block, blocks, previous, next, end: last } = outline.around(line);
   const from = (end: number): Extent => outline.withHeading({ start: block.start, end });
+  const endAt = (opens: (each: Block) => boolean): number =>
+    blocks.find((each) => each.start > line && opens(each))?.start ?? last;
+  const section = from(outline.sectionEnd(line));
   const rest = { "Everything from here down": from(last) };
 
   if (isSyntax(lines[line])) {
-    const hasTitle = next?.kind === "heading";
-    const later = blocks.find((each) => each.start > line && (each.kind === "heading" || isSyntax(lines[each.start])));
-    const end = hasTitle ? outline.sectionEnd(next.start) : (later?.start ?? last);
-    return known("This section", { start: line, end });
+    const end = endAt((each) => each.kind === "heading" || isSyntax(lines[each.start]));
+    return known("This section", { start: line, end: next?.kind === "heading" ? outline.sectionEnd(next.start) : end });
   }
-  if (block.kind === "heading") {
-    const section = from(outline.sectionEnd(line));
-    const longer =
-      kind === "minutes" ? from(outline.sectionEnd(line, (title) => continuesMinutes.test(title))) : section;
-    if (kind === "minutes" && longer.end === section.end) return known("This section", section);
-    return unknown(lines, { "This section": section, "The minutes and their decisions": longer, ...rest });
-  }
+  const isContinued = continuesMinutes.test(lines[section.end] ?? "");
+  if (block.kind === "heading" && kind === "minutes" && !isContinued) return known("This section", section);
+  if (block.kind === "heading") return unknown(lines, { "This section": section, ...rest });
 
   const opens = (each: Block): boolean => each.kind === "heading" || isCue(lines[each.start]);
   const cue = blocks.findLast((each) => each.start <= line && opens(each));
-  const cueEnd = blocks.find((each) => each.start > line && opens(each))?.start ?? last;
   // The heading stays, because the remarks below it may belong to its step.
-  const scene = cue?.kind === "quote" ? { start: cue.start, end: cueEnd } : undefined;
+  const scene = cue?.kind === "quote" ? { start: cue.start, end: endAt(opens) } : undefined;
   const remark = isRemarks ? scene : undefined;
   const own = remark ?? from(block.end);
-  const isTagLike =
-    kind === "label" ? labelsSentence.test(lines[line] ?? "") : kind !== "comment" && kind !== "minutes";
+  const holding = outline.holding(line);
+  const list = holding.find((each) => each.kind === "list" || each.kind === "table");
+  const isWorded =
+    kind === "comment" || kind === "minutes" || (kind === "label" && !labelsSentence.test(lines[line] ?? ""));
   // Another mark within the block may reach further, and would leave with it.
   const hasOtherMark = findDoubts(`\n${outline.textOf(own)}`).some(
     (each) => own.start + each.line - 1 !== line && (each.kind === "comment" || each.kind === "label"),
   );
-  const name = { item: "item", row: "row", container: "question or folded part", paragraph: "paragraph" };
-  const label = `This ${(name as Partial<Record<Block["kind"], string>>)[block.kind] ?? "block"}`;
-  const holding = outline.holding(line);
-  const list = holding.find((each) => each.kind === "list" || each.kind === "table");
   // A password that the gate has not recognised may be beside a call.
-  const neighbours = { start: previous?.start ?? list?.start ?? own.start, end: next?.end ?? list?.end ?? own.end };
-  const hasLooseCode =
-    kind === "call" &&
-    lines
-      .slice(neighbours.start, neighbours.end)
-      .some((each) => /\b(?:pass(?:word|code)|pin)\b/i.test(each) && passesGate(each));
-  if (isTagLike && !hasOtherMark && !hasLooseCode) {
-    if (remark && !rangeMark.test(lines[line] ?? "")) return known("This remark", remark);
-    if (!remark && standsAlone(outline, block, line, kind)) return known(label, own);
-  }
+  const nearby = kind === "call" ? lines.slice((previous ?? list ?? own).start, (next ?? list ?? own).end) : [];
+  const hasLooseCode = nearby.some((each) => /\b(?:pass(?:word|code)|pin)\b/i.test(each) && passesGate(each));
+  const label = ["item", "row", "paragraph"].includes(block.kind) ? `This ${block.kind}` : "This block";
+  const isAlone = remark ? !rangeMark.test(lines[line] ?? "") : standsAlone(outline, line, kind);
+  if (isAlone && !isWorded && !hasOtherMark && !hasLooseCode) return known(remark ? "This remark" : label, own);
 
   const closing = closingLine(lines, line);
+  const above = previous?.kind === "heading" ? undefined : previous;
   const leaf = holding.at(-1);
   const isOwnLine = leaf?.kind === "paragraph" || (leaf?.kind === "fence" && leaf.info === "page");
   return unknown(lines, {
     "Up to the closing mark": closing >= block.end ? from(outline.blockAt(closing).end) : undefined,
-    [block.kind === "comment" ? "Only the comment" : label]: block.kind === "comment" ? block : from(block.end),
+    ...(block.kind === "comment" ? { "Only the comment": block } : { [label]: from(block.end) }),
     "Only this line": isOwnLine ? withNested(lines, line, leaf.end) : undefined,
     "The whole list or table": list && outline.withHeading(list),
     [isRemarks ? "This remark" : "This scene"]: scene,
-    "With the text above it":
-      previous?.kind === "heading" || !previous ? undefined : outline.withHeading({ ...block, start: previous.start }),
+    "With the text above it": above && outline.withHeading({ start: above.start, end: block.end }),
     "With the text below it": next && from(next.kind === "heading" ? outline.sectionEnd(next.start) : next.end),
-    "To the end of the section": from(outline.sectionEnd(line)),
+    "To the end of the section": section,
     ...rest,
-    "All of the file's text": ["tag", "comment", "label"].includes(kind)
-      ? { start: bodyLine, end: lines.length }
-      : undefined,
+    "All of the file's text": { start: bodyLine, end: lines.length },
   });
 }

@@ -4,7 +4,7 @@ import { withLineFeeds } from "#reading/lossless";
 import { propertyIn } from "#reading/markdown/front-matter";
 import { type Inline, isLink, readInlines } from "#reading/markdown/inline-model";
 import { wikiLinkAsLink } from "#reading/markdown/wiki-links";
-import { questionFilesOf } from "#reading/meeting/question-files";
+import { isQuestionFile, questionFilesOf } from "#reading/meeting/question-files";
 import { withdrawnQuestions } from "#reading/minutes/withdrawn-minutes";
 import { safeDecodeUri } from "#reading/model/anchor";
 import { parseDestination } from "#reading/model/destination";
@@ -15,7 +15,7 @@ import { mayPublish, minutesFileOf, movedTextFileOf } from "#reading/publishing/
 import { callTest } from "#reading/publishing/calls";
 import { doubtReasons, type GateRules, publicComment, taggedLinesIn } from "#reading/publishing/gate";
 import { saysMinutes, saysPrivate } from "#reading/publishing/labels";
-import { withoutCopiedLabels } from "#reading/publishing/note-link-labels";
+import { hasCopiedLabel } from "#reading/publishing/note-link-labels";
 import { hasPrivateTag, privatePoints, publicSession, withoutPrivateTags } from "#reading/publishing/privacy";
 import { isPrivateFile } from "#reading/publishing/private-files";
 import { hasBegun } from "#reading/minutes/public-minutes";
@@ -91,13 +91,22 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
       ...privateQuestions,
     ]),
   };
+  const movedFrom = (name: string): string =>
+    withLineFeeds(ignored.find(({ fileName }) => fileName === movedTextFileOf(name))?.source ?? "");
   const shownText = withLineFeeds(textsIn(all.filter((file) => !privateFiles.includes(file))).join("\n"));
   const movedText = withLineFeeds(
     textsIn(ignored.filter(({ fileName }) => !fileName.startsWith(minutesFileOf("")))).join("\n"),
   );
   const shownHeadings = new Set(headingsIn([shownText]));
   const hiddenHeadings = headingsIn([movedText]).filter((key) => !shownHeadings.has(key));
-  const movedPoints = hiddenPointsIn(movedText, shownText);
+  // A question's file is named after its id, and need not have a header.
+  const movedQuestions = files
+    .filter((file) => isQuestionFile(file) && file.source.trim() === "")
+    .map(
+      ({ fileName }) =>
+        `::: point ${fileName.replace(/^.*\/|\.md$/g, "")}\n${movedFrom(fileName).replace(/^<!-- moved .*/gm, "")}`,
+    );
+  const movedPoints = hiddenPointsIn([movedText, ...movedQuestions].join("\n"));
   const hasPrivateAnchor = privateAnchorTest(movedText, shownText);
   const names = all.map(({ fileName }) => fileName);
   const movedNames = [
@@ -111,7 +120,7 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
     const written = text.slice(link.from, link.to);
     const anchor = safeDecodeUri(/#(?!\^|%5E|page=)(.+)$/.exec(href)?.[1] ?? "").replace(/^section-|--\d+$/g, "");
     const namesVaultHeading = anchor !== "" && linked !== "" && findNamedFile(linked, names) === undefined;
-    if (namesVaultHeading || withoutCopiedLabels(written) !== written) return true;
+    if (namesVaultHeading || hasCopiedLabel(written)) return true;
     const quoted = [anchor, /^\[(.*?)\]/.exec(written)?.[1] ?? ""].map(lettersAndDigits);
     if (anchor !== "" && !/^https?:/.test(href) && quoted.some((each) => hiddenHeadings.includes(each))) return true;
     const to = parseDestination(href);
@@ -134,7 +143,8 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
   const doubtsOf = (found: SessionFile, own: GateRules = rules): readonly Doubt[] => {
     const isSession = season.sessions.some(({ fileName }) => fileName === found.fileName);
     const file: StoredFile = { ...found, folder, isSession };
-    const moved = ignored.find(({ fileName }) => fileName === movedTextFileOf(file.fileName))?.source ?? "";
+    const owner = isQuestionFile(file) && season.sessions.find((each) => questionFilesOf(each, [file]).length > 0);
+    const moved = movedFrom(owner ? owner.fileName : file.fileName);
     const text = withLineFeeds(file.source);
     const omitted = extractKeptLines(text).filter((line) => !isImportedLinePublic(line, file.fileName));
     const lines = text.split("\n").map((line) => (omitted.includes(line) ? "" : line));
@@ -150,8 +160,10 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
       ...[...new Set(linking)].map((line) =>
         lineDoubt(file, line, "repeat", "This links to something that may be private."),
       ),
-      ...leftoverLines(shown, withLineFeeds(moved), movedPoints).map((line) =>
-        leftoverDoubt(file, line, "This belongs to text that is private."),
+      ...leftoverLines(shown, moved, movedPoints).map((line) =>
+        !/^[\s>-]*(?:<!--|:::|\[|reading:)/.test(lines[line] ?? "")
+          ? lineDoubt(file, line, "repeat")
+          : leftoverDoubt(file, line, "This belongs to text that is private."),
       ),
     ];
   };
@@ -226,7 +238,7 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
         .flatMap((file) => fileDoubts({ ...file, folder }, { hasCall, omitsDiagramComments: true })),
       ...ignored
         .filter(({ fileName }) => unpublished.includes(fileName))
-        .flatMap((file) => doubtsOf(file, { hasCall, omitsDiagramComments: true })),
+        .flatMap((file) => doubtsOf(file, { ...rules, contacts: undefined, withholdsMinutes: false })),
     ];
   };
 

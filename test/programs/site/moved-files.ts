@@ -16,7 +16,9 @@ const registry = { lab: () => undefined, ids: [] };
 function withoutMarkedText(text: string, whole: string): string {
   const moved = movedTextBetween(whole, text);
   const [leftover] = leftoverLines(text, moved, hiddenPointsIn(moved));
-  const doubts = findDoubts(text).filter(({ kind }) => kind !== "call");
+  // A comment may split a tagged paragraph, so comments go first.
+  const all = findDoubts(text).filter(({ kind }) => kind !== "call");
+  const doubts = [...all.filter(({ kind }) => kind === "comment"), ...all];
   const doubt = doubts[0] ?? (leftover === undefined ? undefined : ({ line: leftover, kind: "repeat" } as const));
   if (!doubt) return text;
   const { choices } = reachOf(text, doubt.line, doubt.kind);

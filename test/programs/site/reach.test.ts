@@ -56,6 +56,7 @@ it.each([
   ["a||## x #private||y||### z||## b", "## x #private||y||### z"],
   ["a||Organiser notes #private||x||y", "Organiser notes #private||x||y"],
   ["a||Everything below is for us. #private||x||## y", "Everything below is for us. #private||x||## y"],
+  ["::: point p|x?|<!-- not this one -->|y|:::||a", "::: point p|x?|<!-- not this one -->|y|:::"],
   ["Read it.|Chase x. #private", "Chase x. #private"],
   ["a||Chase x. #private <!-- and y -->||y", "Chase x. #private <!-- and y -->||y"],
   ["Read section 3. Join at https://zoom.us/j/5551234567", "Read section 3. Join at https://zoom.us/j/5551234567"],

@@ -264,6 +264,7 @@ export function reachOf(source: string, line: number, kind: DoubtKind, isRemarks
     "Only this line": isOwnLine ? withNested(lines, line, leaf.end) : undefined,
     "The whole list or table": list && outline.withHeading(list),
     [isRemarks ? "This remark" : "This scene"]: scene,
+    "The whole question or folded part": holding.findLast((each) => each.kind === "container"),
     "With the text above it": above && outline.withHeading({ start: above.start, end: block.end }),
     "With the text below it": next && from(next.kind === "heading" ? outline.sectionEnd(next.start) : next.end),
     "To the end of the section": section,

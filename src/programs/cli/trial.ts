@@ -3,6 +3,7 @@ import { errorMessage } from "#base/errors";
 import { defaultSearchBounds } from "#simulator/checker/search/bounds";
 import { plainCheck } from "#simulator/lab-kit/checks/plain-check";
 import type { Lab } from "#simulator/lab-kit/lab";
+import { describeError, isSourceError } from "#simulator/lab-kit/source-error";
 import { posterSvg } from "#simulator/lab-kit/story/poster-svg";
 import { type LabTrial, trialCommand } from "#programs/site/check/lab-trial";
 import { posterSize } from "#programs/site/posters";
@@ -34,8 +35,17 @@ export async function runTrial(path: string): Promise<number> {
 /** Runs in the isolated process. */
 export function printTrial(lab: Lab): number {
   const [light, dark] = (["light", "dark"] as const).map((theme) => posterSvg(lab, { size: posterSize, theme }));
-  console.log(`\n${JSON.stringify({ poster: { light, dark }, fault: findFault(lab) })}`);
+  console.log(`\n${JSON.stringify({ poster: { light, dark }, fault: faultOrRefusal(lab) })}`);
   return 0;
+}
+
+function faultOrRefusal(lab: Lab): string | undefined {
+  try {
+    return findFault(lab);
+  } catch (error) {
+    if (isSourceError(error)) return `It cannot be checked. ${describeError(error)}`;
+    throw error;
+  }
 }
 
 function findFault(lab: Lab): string | undefined {

@@ -8,6 +8,7 @@ import { text } from "node:stream/consumers";
 import { Client } from "@modelcontextprotocol/client";
 import { StdioClientTransport } from "@modelcontextprotocol/client/stdio";
 import { afterAll, describe, expect, it, onTestFinished } from "vitest";
+import { trialCommand } from "#programs/site/check/lab-trial";
 
 const program = join(import.meta.dirname, "../../../dist/cli.js");
 const root = mkdtempSync(join(tmpdir(), "isolation-"));
@@ -86,6 +87,14 @@ it("refuses to check a simulation whose picture throws, and names the picture an
     status: 2,
     stdout: "",
     stderr: expect.stringMatching(/ts:5: picture: /),
+  });
+});
+
+it("tells the publisher why a simulation cannot be checked, and still draws its poster", () => {
+  const { stdout } = call(trialCommand, counter("idle", { limit: "0" }));
+  expect(JSON.parse(stdout)).toMatchObject({
+    poster: { light: expect.stringContaining("<svg") },
+    fault: expect.stringMatching(/^It cannot be checked\. No node's state changes/),
   });
 });
 

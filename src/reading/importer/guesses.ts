@@ -34,6 +34,7 @@ const wordings = {
   date: ["was taken for the meeting’s date.", "The dates are not labelled"],
   year: ["was given its year from the dates around it.", "The years were worked out from the order of the dates"],
   joined: ["has no date, and was added to the meeting above.", "Rows without a date were added to the meeting above"],
+  surplus: ["has no heading, so this row’s cells may be in the wrong columns.", "Rows have more cells than headings"],
 } as const;
 
 interface RowGuess {
@@ -90,6 +91,7 @@ function describeInferredColumns({ fields }: SessionSource): string | undefined 
 function rowGuesses(session: PageSession, source: SessionSource): readonly RowGuess[] {
   const isTyped = (name: string): boolean => source.typed.some(({ field }) => field === name);
   return [
+    ...source.fields.flatMap(({ origin, text }) => guess("surplus", origin === "surplus" && stripMarkup(text))),
     ...(isTyped("date") ? [] : dateGuesses(session, source)),
     ...(isTyped("title") ? [] : titleGuesses(session, source)),
     // Chapters have checks of their own, in `books` and cross-check.ts.
@@ -218,14 +220,17 @@ function readingGuesses(reading: PageReading, session: PageSession, source: Sess
   ];
 }
 
+/** Words that label a name in a sentence. "We present" may only start an abstract. */
+const presenterLabel =
+  /(?:presented|lea?d) by|(?:presenter|presenting|lead|speaker):|\b(?:presents|leads|will (?:present|lead))\b/i;
+
 function presenterGuesses({ presenter, groups }: PageSession, source: SessionSource): readonly RowGuess[] {
   if (presenter === undefined) {
     const [first] = groups.flatMap(({ points }) => points);
     return guess("point", first !== undefined && isSpeakerList(first.text) && stripMarkup(first.text));
   }
-  // Words such as "presented by" label a name too.
   const introduced = linesOf(source.cells)
-    .filter((line) => /present|lead|led by|speaker/i.test(line))
+    .filter((line) => presenterLabel.test(line))
     .map((line) => splitTrailingPresenter(`; ${stripMarkup(line)}`).presenter);
   const isLabelled = allWordsOccurIn(presenter, ...labelledLines(source, "presenter").map(stripMarkup), ...introduced);
   return guess("presenter", !isLabelled && presenter);

@@ -96,8 +96,8 @@ export interface LabelledText {
   readonly name: string;
   readonly column: ColumnKind;
   readonly text: string;
-  /** Whether the name says what the column holds, or the importer judged by its contents. */
-  readonly origin: "named" | "inferred";
+  /** Whether the column's name or its contents say what it holds, or the text is left over after the last heading. */
+  readonly origin: "named" | "inferred" | "surplus";
   /** The index in `importReport` of the last line of its row. */
   readonly line: number;
 }

@@ -46,6 +46,7 @@ it("flags each row of a list whose title or link was a guess", () => {
 
 it.each([
   ["“Ada Marsh” was taken for the presenter.", list(`- 2027-02-05: ${logs} - Ada Marsh`)],
+  ["“We” was taken for the presenter.", list(`- 2027-02-05: ${logs} Logs are long. We present a shorter one.`)],
   ["“Ada Marsh” was taken for the authors", table("Date | Paper", `2027-02-05 | ${logs} - Ada Marsh`)],
   ["“Ada Marsh” was taken for a discussion point", list(`- 2027-02-05: ${logs}`, "  - Ada Marsh")],
   ["“Ada Marsh” was taken for the title.", list("## 2027-02-05: Ada Marsh", logs)],
@@ -76,6 +77,33 @@ it.each([
   expect(guesses(table("Date | Paper", `2027-02-05 | [${text}](https://a.example/f.pdf)`))).toEqual([
     `“${text}” may include more than a title.`,
   ]),
+);
+
+describe("a row with more cells than headings", () => {
+  const others = each((title, day) => `${day},${title},Ben Holm`);
+  it.each([
+    ["a comma", ["Date,Paper,Presenter", "2027-02-01,Time, Tides and Logs,Ada Marsh", ...others]],
+    [
+      "an empty last heading",
+      ["Date,Paper,Presenter,", "2027-02-01,Cy Lind,Fog,Ada Marsh", ...others.map((row) => `${row},`)],
+    ],
+    ["a bar", table("Date | Paper | Presenter", "2027-02-01 | Time | Tides | Ada Marsh", `2027-02-08 | ${logs} | Cy`)],
+  ])("is flagged, and keeps its last cell: %s", (_, lines) => {
+    const page = read(lines);
+    expect(guessesOf(page)).toEqual([
+      { text: "“Ada Marsh” has no heading, so this row’s cells may be in the wrong columns.", sessions: [0] },
+    ]);
+    expect(JSON.stringify(page.sessions[0])).toContain("Column 4: Ada Marsh");
+  });
+});
+
+it.each([
+  ["Topic", "[[Smaller quorums](#quorums)]", "Smaller quorums"],
+  ["Paper", "[[Smaller quorums](#quorums)]", "Smaller quorums"],
+  ["Topic", "Smaller quorums ([Ada Marsh](#ada))", "Ada Marsh"],
+  ["Paper", `${logs} ([part two](#two))`, "part two"],
+])("keeps the text of a link within the page, under “%s”: %s", (name, cell, text) =>
+  expect(JSON.stringify(read(table(`Date | ${name}`, `2027-02-05 | ${cell}`)).sessions)).toContain(text),
 );
 
 describe("a guess that covers the page", () => {
@@ -118,4 +146,11 @@ it.each([
   const rows = table("Date | Paper", ...days.map((day) => `${day} | ${logs}`));
   for (const page of [rows, list(...days.map((day) => `- ${day}: ${logs}`))].map((lines) => read(lines)))
     expect([page.sessions.map(({ meeting }) => meeting), findingsOf(page)]).toEqual([["2020-11-25", "2020-12-09"], []]);
+});
+
+it("takes “To be announced” for no paper, as it does “TBA”", () => {
+  const [spelt, short] = ["To be announced", "TBA"].map(
+    (title) => read(["Date,Title,Presenter", `2027-02-05,${title},Ada Marsh`]).sessions,
+  );
+  expect([spelt, spelt?.[0]?.readings]).toEqual([short, []]);
 });

@@ -15,6 +15,8 @@ import { type ScheduleCell, hasCellContent, readCells } from "./row-cells";
 import { applyLineRole, SessionBodyReader } from "./session-body";
 import { startsWithChapter } from "../books/chapter-text";
 
+const numberedColumn = (at: number): string => `Column ${at + 1}`;
+
 /** Builds a table from its rows. A first row with a date or a link is data, and the columns are then numbered. */
 export function tableFromRows([first, ...rest]: readonly [TableRow, ...TableRow[]]): SourceTable {
   // Markdown demands a header, so a table that was pasted may have an empty one above its own.
@@ -23,7 +25,7 @@ export function tableFromRows([first, ...rest]: readonly [TableRow, ...TableRow[
     return tableFromRows([second, ...body]);
   const isData =
     first.cells.some(isOnlyDate) || first.cells.some((cell) => /https?:/.test(cell) && !/^\[\w+\]\(\S+$/.test(cell));
-  const names = first.cells.map((cell, at) => (isData ? "" : stripMarkup(cell)) || `Column ${at + 1}`);
+  const names = first.cells.map((cell, at) => (isData ? "" : stripMarkup(cell)) || numberedColumn(at));
   return { line: first.from, names, rows: withRepeatsFilled(isData ? [first, ...rest] : rest) };
 }
 
@@ -68,13 +70,21 @@ export function readTable(page: PageBuilder, table: SourceTable, allowsUndated: 
   if (!isChosen && readCalendarGrid(page, table)) return true;
   const isAssigned = isChosen && columns.some((column) => column !== "other");
   if (rows.length === 0 || !(isAssigned || isScheduleTable(columns, allowsUndated))) return false;
-  const kinds = names.map((name, at) => {
+  const lastHeading = names.findLastIndex((name, at) => name !== numberedColumn(at));
+  const kindAt = (at: number): Omit<ScheduleCell, "text"> => {
+    const name = names[at] ?? numberedColumn(at);
     const column = columns[at] ?? "other";
-    return { name, column, isPlain, origin: columnOrigin(name, column, page.corrections) };
+    const isSurplus = column === "other" && at > lastHeading && (lastHeading >= 0 || at >= names.length);
+    return { name, column, isPlain, origin: isSurplus ? "surplus" : columnOrigin(name, column, page.corrections) };
+  };
+  const kinds = names.map((_, at) => kindAt(at));
+  const written = rows.map(({ cells }): readonly ScheduleCell[] => {
+    const overflow = cells.slice(names.length).filter(Boolean).join(", ");
+    return [
+      ...kinds.map((kind, at) => ({ ...kind, text: withPlainValues(cells[at] ?? "", kind.column) })),
+      ...(overflow === "" ? [] : [{ ...kindAt(names.length), text: overflow }]),
+    ];
   });
-  const written = rows.map(({ cells }) =>
-    kinds.map((kind, at): ScheduleCell => ({ ...kind, text: withPlainValues(cells[at] ?? "", kind.column) })),
-  );
   const cellRows = withChaptersNamed(written.map((cells) => cells.map(amended)));
   rows.forEach(({ from, to }, index) => {
     // A data file may have several rows on one line.

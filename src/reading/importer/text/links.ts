@@ -41,9 +41,15 @@ export function findLinks(text: string): readonly MarkdownLink[] {
   });
 }
 
-/** Removes bracketed links within the page, as in "[[Details](#talk-1)]", and reduces any other to its text. */
+const pointerLabel = /^(?:details?|abstract|bio|(?:more )?info|more|(?:see )?below)$/i;
+const isPointer = (label: string): boolean =>
+  pointerLabel.test(label) || isGenericLabel(label) || isCourseMaterial(label);
+
+/** Reduces each link within the page to its text, and removes a bracketed pointer such as "[[Details](#talk-1)]". */
 export const withoutPageLinks = (text: string): string =>
-  text.replace(/ ?\\?[[(]\[[^[\]]*\]\(#[^\s()]*\)\\?[\])]/g, "").replace(/\[([^[\]]*)\]\(#[^\s()]*\)/g, "$1");
+  text
+    .replace(/ ?\\?[[(]\[([^[\]]*)\]\(#[^\s()]*\)\\?[\])]/g, (whole, label: string) => (isPointer(label) ? "" : whole))
+    .replace(/\[([^[\]]*)\]\(#[^\s()]*\)/g, "$1");
 
 /** Escapes the characters that would end the target of a Markdown link. */
 export const escapeLinkTarget = (url: string): string =>

@@ -39,4 +39,6 @@ export const splitCellLines = (text: string): readonly string[] =>
   text.split(/\s*(?:<br\s*\/?>|\n)\s*/i).filter((line) => /[^\s*_]/.test(line));
 
 export const isPlaceholder = (text: string): boolean =>
-  /^(?:[[(]?(?:tb[adc]|none|n\/?a)[\])]?|[-–—?.]+)\.?$/i.test(stripMarkup(text));
+  /^(?:[[(]?(?:tb[adc]|to be (?:announced|confirmed|decided|determined)|none|n\/?a)[\])]?|[-–—?.]+)\.?$/i.test(
+    stripMarkup(text),
+  );

@@ -147,6 +147,7 @@ function expectWhole(text: string): void {
     if (page.cause === undefined && !listed.has(at) && fieldForLabel(wordsOf(content).join(" ")).field === "none")
       expect(lost, `line ${at + 1}: ${line}`).toEqual([]);
   });
-  // A page without a session is not imported.
-  if (page.sessions.length > 0) expect(seasonFiles(readGroupPage(written, "page"))).toEqual(files);
+  // A page without a session is not imported, and a comment is never exported.
+  if (page.sessions.length > 0 && !text.includes("%%"))
+    expect(seasonFiles(readGroupPage(written, "page"))).toEqual(files);
 }

@@ -213,14 +213,18 @@ export const product = [
     external: ["@grpc/proto-loader"],
     alias: { "readable-stream": "node:stream" },
   },
-  { entryPoints: ["src/programs/writer/node/node-disk.ts"], outfile: "dist/node-disk.js", ...node },
   {
-    entryPoints: ["src/programs/host/node/watching/watch-subfolders.ts"],
-    outfile: "dist/watch-subfolders.js",
+    entryPoints: [
+      "src/programs/writer/node/node-disk.ts",
+      "src/programs/host/node/watching/watch-subfolders.ts",
+      "src/programs/site/members-only-folder.ts",
+      "src/programs/host/node/network/guarded-fetch.ts",
+    ],
+    outdir: "dist",
+    entryNames: "[name]",
     ...node,
+    plugins: [librariesPlugin],
   },
-  { entryPoints: ["src/programs/site/members-only-folder.ts"], outfile: "dist/members-only-folder.js", ...node },
-  { entryPoints: ["src/programs/host/node/network/guarded-fetch.ts"], outfile: "dist/guarded-fetch.js", ...node },
   // Each of these is one file, and so one request. The first two copy code that the session's chunks have too.
   pageScripts(
     {
@@ -229,10 +233,16 @@ export const product = [
       history: "src/programs/webview/pages/history/main.tsx",
       identify: "src/programs/webview/pages/identify/main.ts",
       library: "src/programs/webview/pages/library/main.tsx",
+    },
+    { external: ["stream"] },
+  ),
+  // An organiser's pages share the Markdown parser and the privacy gate.
+  pageScripts(
+    {
       planner: "src/programs/webview/pages/planner/main.tsx",
       questions: "src/programs/webview/pages/questions/main.tsx",
     },
-    { external: ["stream"] },
+    { splitting: true, chunkNames: "organiser-[hash]", external: ["stream"] },
   ),
   pageStyles(["start", "history", "library", "planner", "questions"].map((name) => `pages/${name}/${name}.css`)),
   pageStyles(

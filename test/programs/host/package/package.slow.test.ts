@@ -39,7 +39,7 @@ const allowed = [
   /^media\/examples\/histories\/[\w-]+\.(edn|json|log)$/,
   /^dist\/pdf\/(cmaps|standard_fonts|wasm)\/[\w-]+(\.\w+)?$/,
   /^dist\/(extension|extension\.web|cli)\.js$/,
-  /^dist\/webview\/((reader|ask|ask-tab|lab|history|planner|questions|library|paper|start|identify|site)\.(js|css)|(first-page|site-lab|site-notes|site-related|site-search|pdf-library|pdf-tools|pdf-shared-\w+|pdf-worker-source|annotated-pdf|article|privacy-filter|tokenizer|highlighter|players|stage|drawings|read-it|run-view|discussion|meeting|engine|sandbox|director|drafting|draft-check|shared-[\w-]+)\.js|labs\/[\w-]+\.js|(brief|export|picture)\.css)$/,
+  /^dist\/webview\/((reader|ask|ask-tab|lab|history|planner|questions|library|paper|start|identify|site)\.(js|css)|(first-page|site-lab|site-notes|site-related|site-search|pdf-library|pdf-tools|(pdf-shared|organiser)-\w+|pdf-worker-source|annotated-pdf|article|privacy-filter|tokenizer|highlighter|players|stage|drawings|read-it|run-view|discussion|meeting|engine|sandbox|director|drafting|draft-check|shared-[\w-]+)\.js|labs\/[\w-]+\.js|(brief|export|picture)\.css)$/,
 ];
 
 describe("the .vsix package", () => {

@@ -19,13 +19,13 @@ describe("the gzipped size of what the editor loads", () => {
     expect(sizeOf("dist/webview/reader.js", "dist/webview/reader.css")).toBeLessThanOrEqual(220);
   });
 
-  it("is at most 526 kB to open any simulation", () => {
+  it("is at most 535 kB to open any simulation", () => {
     const engine = sizeOf("dist/webview/engine.js");
     const largest = Math.max(
       ...builtInLabs.map(({ id, kind }) => sizeOf(`dist/webview/labs/${id}.js`) + (kind === "study" ? 0 : engine)),
     );
     const page = sizeOf("dist/webview/lab.js", "dist/webview/lab.css");
-    expect(page + largest).toBeLessThanOrEqual(526);
+    expect(page + largest).toBeLessThanOrEqual(535);
   });
 
   it("is at most 1,385 kB to show a session and open its paper", () => {

@@ -22,18 +22,19 @@ const remarks = `> [Why wait?](lab:tandem/crash#resold)
 The paper calls this “a read lease on the seat”.
 `;
 
-function idsrgGuide(source: string, ...options: readonly string[]) {
+function idsrgGuide(source: string, options: readonly string[], files: Readonly<Record<string, string>> = {}) {
   const cwd = folderWith({
     "paper.pdf": tandemPdf(),
     "sessions/tandem/guide.md": source,
     "sessions/tandem/tandem.lab.ts": tandemSource,
     "sessions/tandem/remarks/tandem.md": remarks,
+    ...files,
   });
   return spawnSync(process.execPath, [cli, "guide", "sessions/tandem/guide.md", ...options], { cwd, encoding: "utf8" });
 }
 
 it("reports the faults of a drafted simulation, each in its file", () => {
-  const { status, stdout } = idsrgGuide(guide, "--pdf", "paper.pdf");
+  const { status, stdout } = idsrgGuide(guide, ["--pdf", "paper.pdf"]);
   expect([status, stdout.match(/.*: error: .{28}/g)]).toEqual([
     1,
     [
@@ -43,12 +44,29 @@ it("reports the faults of a drafted simulation, each in its file", () => {
   ]);
 });
 
+it("passes a simulation that exhausts the sandbox only under a fault that it rules out", () => {
+  const guard = `if (client.told !== "waiting") return;`;
+  const exhausting = `if (client.told === "sold out") Array(1e8).fill(client);\n${guard}`;
+  const secondRemark = `Because of crashes.
+
+> [What stops the old primary?](lab:tandem/slow#told)
+
+> [the backup refuses every copy](rule:tandem/refuseOld "Ann gets an error / Ann is sold Bob's seat")
+
+The backup does.`;
+  const { status, stdout } = idsrgGuide(guide, ["--pdf", "paper.pdf"], {
+    "sessions/tandem/tandem.lab.ts": tandemSource.replace(guard, exhausting),
+    "sessions/tandem/remarks/tandem.md": remarks.replace(/The paper calls.*/, secondRemark),
+  });
+  expect([status, stdout.match(/.*: error: .*/g)]).toEqual([0, null]);
+});
+
 it("leaves a guide that a person has reviewed to the ordinary checks", () => {
-  expect(idsrgGuide(guide.replace("drafted: assistant\n", ""), "--pdf", "paper.pdf").status).toBe(0);
+  expect(idsrgGuide(guide.replace("drafted: assistant\n", ""), ["--pdf", "paper.pdf"]).status).toBe(0);
 });
 
 it("prints the remarks of a guide that has no article", () => {
-  expect(idsrgGuide(guide, "--article").stdout).toMatch(
+  expect(idsrgGuide(guide, ["--article"]).stdout).toMatch(
     /## Remarks[^]*read lease[^]*┌ Why wait\?[^]*┌ Crossed out: only after/,
   );
 });

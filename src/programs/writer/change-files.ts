@@ -19,6 +19,7 @@ import {
   givenUp,
   isAbandoned,
   isJournal,
+  isOrdinary,
   newJournalName,
   planRecovery,
   readJournal,
@@ -80,6 +81,8 @@ interface PlannedFile {
   readonly content: Uint8Array | undefined;
   /** Set if a rename would break a link or change the file's owner or group. */
   isInPlace: boolean;
+  /** Set once an overwrite in place has succeeded. */
+  isWritten?: boolean;
 }
 
 const byteOrderMark = "\uFEFF";
@@ -106,7 +109,7 @@ class Change {
   readonly #temps = new Set<string>();
   /** The files that may no longer have their old content. */
   readonly #touched: PlannedFile[] = [];
-  /** False while a journal is being recovered or a change rolled back. */
+  /** False for the changes that recover a journal or roll another change back. They keep no journal themselves. */
   readonly #isRecoverable: boolean;
   /** The temp files of the interrupted change that this one completes. They neither block it nor are swept. */
   readonly #inherited: readonly string[];
@@ -160,9 +163,9 @@ class Change {
       isEdit,
       keepsLinks,
       like,
-      // A new file is writable even if the one that it is like is not.
+      // A new file is writable even if `like` is read-only, and never inherits a set-user-ID bit.
       permissions:
-        permissions && model !== undefined ? { ...permissions, mode: permissions.mode | 0o200 } : permissions,
+        permissions && model !== undefined ? { ...permissions, mode: (permissions.mode & 0o777) | 0o200 } : permissions,
       exists: stat !== undefined,
       old,
       content,
@@ -270,7 +273,10 @@ class Change {
   *#replace(file: PlannedFile, content: Uint8Array): Steps<Refusal["reason"] | undefined> {
     const disk = this.#disk;
     const { target, temp } = file;
-    if (!this.#touched.includes(file) && (yield* this.#hasChanged(file))) return "changed";
+    if (!this.#touched.includes(file) && (yield* this.#hasChanged(file))) {
+      // Another writer may have taken this change for abandoned and finished it. Rolling back would then lose text.
+      return this.#needsJournal() && (yield* this.#holds(target, content)) ? undefined : "changed";
+    }
     if (!file.isInPlace) {
       if (!(yield disk.rename(temp, target))) return "locked";
       this.#temps.delete(temp);
@@ -283,12 +289,17 @@ class Change {
     if (!this.#touched.includes(file)) this.#touched.push(file);
     yield disk.overwrite(target, content);
     yield* verify(disk, target, content);
+    file.isWritten = true;
     return undefined;
   }
 
   *#hasChanged({ path, target, isEdit, old }: PlannedFile): Steps<boolean> {
     this.path = path;
-    return isEdit && !isSameBytes(old, yield* perform(this.#disk, () => this.#disk.read(target)));
+    return isEdit && !(yield* this.#holds(target, old));
+  }
+
+  *#holds(target: string, content: Uint8Array | undefined): Steps<boolean> {
+    return isSameBytes(content, yield* perform(this.#disk, () => this.#disk.read(target)));
   }
 
   *#deleteAll(): Steps<true> {
@@ -303,8 +314,10 @@ class Change {
     const disk = this.#disk;
     try {
       yield* this.#discardTemps();
-      for (const { path, target, old, content, exists, isEdit, isInPlace } of this.#touched.toReversed()) {
+      for (const { path, target, old, content, exists, isEdit, isInPlace, isWritten } of this.#touched.toReversed()) {
         if (isInPlace && old) {
+          // Another program may have edited the file since.
+          if (isWritten && !(yield* this.#holds(target, content))) return false;
           yield* perform(disk, () => disk.overwrite(target, old));
           yield* verify(disk, target, old);
         } else if (old || !exists) {
@@ -319,7 +332,7 @@ class Change {
   }
 
   *#discardTemps(): Steps<void> {
-    // In reverse, because recovery takes a gap among the temp files for a rename.
+    // In reverse, because recovery assumes that a temp file was renamed if it is missing and a later one remains.
     for (const temp of [...this.#temps].toReversed()) yield* discard(this.#disk, temp);
     this.#temps.clear();
   }
@@ -368,7 +381,7 @@ export function* waitForLock<T>(disk: Disk, attempt: () => Steps<T | undefined>)
 }
 
 export const lockedError = (): Error =>
-  errorWithRemedy("Another program is writing there. Try again when it has ended.");
+  errorWithRemedy("Another program is writing there. Try again when it has finished.");
 
 /** Like `tryChange`, but waits for other writers, and throws if a file has changed since it was read. */
 export function* changeFiles(disk: Disk, writes: readonly FileWrite[], options: WriteOptions = {}): Steps<void> {
@@ -398,20 +411,20 @@ export function* finishInterrupted(disk: Disk, folder: string): Steps<void> {
 /** Returns undefined if another writer got in the way. */
 function* recover(disk: Disk, folder: string, journal: string): Steps<true | undefined> {
   const realFolder = pathIn(yield* perform(disk, () => disk.resolve(folder)), "");
+  const isInside = (path: string): boolean => path.startsWith(realFolder) && isOrdinary(path.slice(realFolder.length));
   const found: Found[] = [];
   const temps: string[] = [];
   const outside = new Set<string>();
   for (const entry of yield* readJournal(disk, journal)) {
-    // A journal may have come with a repository, so it must not reach outside its folder or into Git's.
-    const isPlain = (path: string): boolean => !/(?:^|[/\\])(?:\.*|\.git[. ]*|git~\d)(?:[/\\]|$)/i.test(path);
     const path = pathIn(folder, entry.path);
     const target = yield* perform(disk, () => disk.resolve(path));
+    // Deleting a link changes the folder that holds the link, wherever it leads.
+    const place = pathIn(yield* perform(disk, () => disk.resolve(folderOf(path))), nameOf(path));
     const temp = tempPathOf(target, entry.id);
-    if (isPlain(entry.path) && target.startsWith(realFolder) && isPlain(target.slice(realFolder.length)))
-      temps.push(temp);
+    if (isInside(target) && isInside(place)) temps.push(temp);
     else outside.add(path);
     const hasTemp = (yield* perform(disk, () => disk.stat(temp))) !== undefined;
-    const like = entry.like !== undefined && isPlain(entry.like) ? pathIn(folder, entry.like) : undefined;
+    const like = entry.like === undefined ? undefined : pathIn(folder, entry.like);
     found.push({ ...entry, path, like, hasTemp, current: yield* perform(disk, () => disk.read(target)) });
   }
   const plan = planRecovery(found, (file) => !outside.has(file.path));
@@ -430,7 +443,7 @@ function* recover(disk: Disk, folder: string, journal: string): Steps<true | und
   if (plan.action !== "give up") return true;
   const names = plan.obstacles.map(({ path }) => nameOf(path)).join(", ");
   throw errorWithRemedy(
-    `An earlier change was interrupted, and cannot be completed because of changes to ${names}. ` +
-      "No text was lost, but some may be in two files. Check them, then try again.",
+    `An earlier change was interrupted, and cannot be finished without overwriting ${names}. ` +
+      "Some text may now be in two files. Check them, then try again.",
   );
 }

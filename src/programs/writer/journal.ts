@@ -30,11 +30,21 @@ export function isAbandoned(disk: Disk, name: string): boolean {
   return givenUp.has(name) || disk.hasEnded(id) || Math.abs(Date.now() - Number(time)) >= abandonedMs;
 }
 
+/**
+ * A journal may have arrived with somebody else's season. It must not name a file outside its folder, one of Git's, or
+ * one in a hidden folder, where editors and CI keep commands to run. Windows also knows these by names like "GIT~1".
+ */
+export const isOrdinary = (path: string): boolean =>
+  path
+    .split(/[/\\]/)
+    .every((name, at, { length }) => !(at < length - 1 ? /^\.|^$|~\d$/ : /^[. ]*$|^\.git|~\d$/i).test(name));
+
+const pathSchema = z.string().check(z.refine(isOrdinary));
 const size = z.optional(z.int().check(z.nonnegative()));
 const headerSchema = z.array(
   z.object({
-    path: z.string(),
-    like: z.optional(z.string()),
+    path: pathSchema,
+    like: z.optional(pathSchema),
     id: z.string().check(z.regex(/^[\w-]+$/)),
     isInPlace: z.boolean(),
     old: size,
@@ -59,7 +69,7 @@ export function* writeJournal(disk: Disk, journal: string, entries: readonly Ent
   yield* perform(disk, () => disk.flush(journal));
 }
 
-/** Empty if the record is missing or incomplete, in which case the change has not touched any file. */
+/** Empty if the record is invalid, or if it is incomplete, in which case the change has not touched any file. */
 export function* readJournal(disk: Disk, journal: string): Steps<readonly Entry[]> {
   const record = (yield* perform(disk, () => disk.read(recordIn(journal)))) ?? new Uint8Array();
   let offset = record.indexOf(0x0a) + 1;
@@ -109,7 +119,7 @@ export function planRecovery(found: readonly Found[], mayWrite: (file: Found) =>
   const deletions = found.filter(({ content }) => content === undefined);
   const firstPending = writes.findIndex((file) => isOld(file) || (file.hasTemp && !isNew(file)));
   const hasDeleted = deletions.some((file) => isNew(file) && file.old !== undefined);
-  // Temp files are swept a folder at a time, so one that is missing beside a later one must have been renamed.
+  // Clean-up removes all of a folder's temp files. If a later file's remains, this file's must have been renamed.
   const wasRenamed = (file: Found, at: number): boolean =>
     isEdited(file) &&
     !file.hasTemp &&

@@ -12,7 +12,7 @@ export const abandonedMs = 300_000;
 /** Leaves room for the suffix within the 255 bytes that a name may have. */
 const prefixOf = (target: string): string => `.${nameOf(target).slice(0, 68).toWellFormed()}.`;
 
-/** Releases up to 0.14 restore a missing file from any temp file whose name lacks “-new”. */
+/** The name ends in “-new.tmp”, because releases up to 0.14 would restore a missing file from any other temp file. */
 export const tempPathOf = (target: string, id: string): string =>
   pathIn(folderOf(target), `${prefixOf(target)}idsrg-${id}-new.tmp`);
 
@@ -75,10 +75,19 @@ export function* claimLocks(disk: Disk, folder: string, names: readonly string[]
     if (!stat) continue;
     const isExpired = Math.abs(claim.now - stat.mtime) >= (target ? claim.expiryMs : abandonedMs);
     if (!isExpired && !(id !== undefined && disk.hasEnded(id))) isFree &&= target === undefined;
-    // Releases up to 0.13 deleted a file before they renamed its temp file, which may therefore be the only copy.
-    else if (id !== undefined || names.includes(nameOf(target ?? ""))) yield* discard(disk, path);
+    else if (id !== undefined || (target && (yield* isRedundant(disk, path, target)))) yield* discard(disk, path);
   }
   return isFree;
+}
+
+/**
+ * Whether `target` contains every line of a temp file. Releases up to 0.13 deleted a file before they renamed its temp
+ * file, which may therefore be the only copy, even after a new file has taken the name.
+ */
+function* isRedundant(disk: Disk, temp: string, target: string): Steps<boolean> {
+  const staged = new TextDecoder().decode(yield* perform(disk, () => disk.read(temp)));
+  const present = new TextDecoder().decode(yield* perform(disk, () => disk.read(target)));
+  return staged.split(/\r?\n/).every((line) => present.includes(line));
 }
 
 /**

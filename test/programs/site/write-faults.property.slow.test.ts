@@ -21,6 +21,8 @@ vi.mock("#programs/cli/members-only", () => ({
   withMembersOnly: (_seasons: unknown, _changesFolder: unknown, command: () => Promise<number>) => command(),
 }));
 
+vi.mock("#programs/site/write/write-files", { spy: true });
+
 type Fault = "error" | "short write" | "kill";
 
 const disk = vi.hoisted(() => ({
@@ -132,18 +134,23 @@ async function interruptEachOperation(fault: Fault, trial: Trial): Promise<void>
   const start = snapshot();
   prepare?.();
   const [before, visibleBefore] = [snapshot(), visibleFiles()];
+  vi.mocked(editFiles).mockClear();
   await run();
   const [after, visibleAfter] = [snapshot(), visibleFiles()];
   expect(after).not.toEqual(before);
+  // Working out a command's edits takes far longer than writing them. Short writes still go through the whole command.
+  const changes = vi.mocked(editFiles).mock.calls.map(([edits]) => edits);
+  const replay = async (): Promise<void> => changes.forEach((edits) => editFiles(edits));
+  const runFaulty = isAllOrNothing && fault !== "short write" ? replay : run;
   const seen = new Set<string>();
   for (let at = 0; ; at++) {
     restore(start);
     prepare?.();
     Object.assign(disk, { remaining: at, fault });
-    const error = await run().then(() => undefined, String);
+    const error = await runFaulty().then(() => undefined, String);
     const wasInterrupted = disk.remaining < 0;
     disk.remaining = Infinity;
-    if (!wasInterrupted) return expect(at).toBeGreaterThan(0);
+    if (!wasInterrupted) return expect([at > 0, snapshot()]).toEqual([true, after]);
     const where = `${fault} at operation ${at}`;
     if (mayTear && fault === "kill") finishInterruptedChange(root);
     const left = snapshot();
@@ -348,22 +355,95 @@ it("a busy file rolls a move back", async () => {
   expect(visibleFiles()).toEqual(before);
 });
 
-it.each(["../outside.md", ".git/config", "link/outside.md"])("a journal cannot write to %s", (path) => {
-  const header = JSON.stringify([{ path, id: "1", isInPlace: false, content: 4 }]);
-  restore({ "sessions/club/.idsrg-change-1-1/record": `${header}\ntext` });
-  fs.symlinkSync(root, season("link"), "junction");
-  finishInterruptedChange(season());
-  fs.unlinkSync(season("link"));
-  expect(snapshot()).toEqual({});
+describe("somebody else's journal", () => {
+  const record = (path: string, sizes: object, contents: string): string =>
+    `${JSON.stringify([{ path, id: "1", isInPlace: false, ...sizes }])}\n${contents}`;
+  const inSeason = "sessions/club/.idsrg-change-1-1/record";
+
+  it.each(["../outside.md", ".git/config", ".gitattributes", ".github/workflows/a.yml", "link/outside.md"])(
+    "cannot write to %s",
+    (path) => {
+      restore({ [inSeason]: record(path, { content: 4 }, "text") });
+      fs.symlinkSync(root, season("link"), "junction");
+      finishInterruptedChange(season());
+      fs.unlinkSync(season("link"));
+      expect(snapshot()).toEqual({});
+    },
+  );
+
+  it("is not looked for above the sessions folder", () => {
+    restore({ ".idsrg-change-1-1/record": record("labs/a.lab.ts", { content: 4 }, "text") });
+    finishInterruptedChange(season());
+    expect(visibleFiles()).toEqual({});
+  });
+
+  it.skipIf(process.platform === "win32")("cannot delete a link outside the season that leads into it", () => {
+    restore({ [inSeason]: record("link/alias.md", { old: 4 }, "text"), "sessions/club/a.md": "text" });
+    fs.symlinkSync(root, season("link"));
+    fs.symlinkSync(season("a.md"), join(root, "alias.md"));
+    finishInterruptedChange(season());
+    expect(fs.readFileSync(join(root, "alias.md"), "utf8")).toBe("text");
+  });
+
+  it("leaves alone a file that has been edited since", () => {
+    restore({ [inSeason]: record("a.md", { old: 3, content: 3 }, "oldnew"), "sessions/club/a.md": "old, edited" });
+    finishInterruptedChange(season());
+    expect(Object.values(snapshot())).toEqual(["old, edited"]);
+  });
 });
+
+describe("a change that waits for its second file", () => {
+  const move = (): void =>
+    editFiles([
+      { path: season("a.md"), before: "A", after: "A and text" },
+      { path: season("b.md"), before: "B and text", after: "B" },
+    ]);
+  function whileBusy(interfere: () => void): void {
+    disk.onRename = () => {
+      disk.onRename = () => {};
+      interfere();
+      throw Object.assign(new Error("EBUSY"), { code: "EBUSY" });
+    };
+  }
+  // The hard link has the first file written in place, so the only rename is the second file's.
+  beforeEach(() => {
+    restore({ "sessions/club/a.md": "A", "sessions/club/b.md": "B and text" });
+    fs.linkSync(season("a.md"), join(root, ".link"));
+  });
+  const texts = (): readonly string[] => ["a.md", "b.md"].map((name) => fs.readFileSync(season(name), "utf8"));
+
+  it("is not rolled back if another writer has finished it", () => {
+    whileBusy(() => finishInterruptedChange(season()));
+    move();
+    expect(texts()).toEqual(["A and text", "B"]);
+  });
+
+  it("is not rolled back over an edit of its first file", () => {
+    whileBusy(() => ["a.md", "b.md"].forEach((name) => fs.appendFileSync(season(name), ", edited")));
+    expect(move).toThrow("Another program has changed it");
+    expect(texts()).toEqual(["A and text, edited", "B and text, edited"]);
+  });
+});
+
+function leaveOldFiles(files: Files): void {
+  restore(files);
+  for (const name of fs.readdirSync(root)) fs.utimesSync(join(root, name), 1e9, 1e9);
+}
 
 it("a save removes abandoned temp files, and no file of the reader's", async () => {
   const own = { ".notes.md.mine.tmp": "Mine", ".lost.md.k3x7a2bc.tmp": "The only copy" };
   const abandoned = [".notes.md.k3x7a2bc.tmp", ".notes.md.k3x7a2bc-new.tmp", ".other.md.idsrg-1-elsewhere-new.tmp"];
-  restore({ "notes.md": "Old", ...own, ...Object.fromEntries(abandoned.map((name) => [name, "Ol"])) });
-  for (const name of fs.readdirSync(root)) fs.utimesSync(join(root, name), 1e9, 1e9);
+  leaveOldFiles({ "notes.md": "Old", ...own, ...Object.fromEntries(abandoned.map((name) => [name, "Ol"])) });
   await saveNote("New ");
   expect(snapshot()).toEqual({ "notes.md": "New Old", ...own });
+});
+
+it("the only copy that a crash of release 0.13 left outlasts a new file with the same name", async () => {
+  const copy = { ".notes.md.k3x7a2bc.tmp": oldNotes };
+  leaveOldFiles(copy);
+  await saveNote("First");
+  await saveNote("Second ");
+  expect(snapshot()).toEqual({ "notes.md": "Second First", ...copy });
 });
 
 it("a website can turn a file into a folder, and back", async () => {

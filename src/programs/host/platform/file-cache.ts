@@ -2,9 +2,11 @@
 // when it changes.
 import * as vscode from "vscode";
 import { addToGroup, getOrInsert } from "#base/maps";
+import { ignoring } from "#programs/wire/failures";
 import { Queue } from "#programs/wire/queue";
+import { isJournal } from "#programs/writer/journal";
 import type { Change } from "./apply-change";
-import { readSavedText } from "./editor-file";
+import { finishInterruptedIn, readSavedText } from "./editor-file";
 import { baseName, parentOf } from "./files";
 import { findDirtyDocument, SharedTextFiles } from "./shared-text-file";
 import type { FolderWatch } from "./watch-file";
@@ -212,6 +214,10 @@ async function listFamilies(folder: vscode.Uri): Promise<Map<string, string[]> |
       error instanceof vscode.FileSystemError && error.code === "FileNotFound" ? [] : undefined,
     );
   if (!entries) return undefined;
+  // A killed save can leave a hard-linked file half overwritten, so it is finished before any file is read.
+  const isTrusted = vscode.workspace.isTrusted || !vscode.workspace.getWorkspaceFolder(folder);
+  if (isTrusted && entries.some(([name]) => isJournal(name)))
+    await finishInterruptedIn(folder).catch(ignoring("the next save in the folder reports the failure"));
   const families = new Map<string, string[]>();
   for (const [name] of entries) if (isCached(name)) addToGroup(families, familyOf(name), name);
   return families;

@@ -48,7 +48,8 @@ export function replaceFiles(files: Iterable<readonly [string, Replacement["afte
 /** Finishes or rolls back a change to a season's files that was interrupted. Call this before reading them. */
 export function finishInterruptedChange(season: string): void {
   const parent = dirname(resolve(season));
-  const outer = basename(parent) === "sessions" ? [parent, dirname(parent)] : [];
+  // A move of private text may also change the group's ideas, which lie beside the seasons.
+  const outer = basename(parent) === "sessions" ? [parent] : [];
   for (const folder of [season, join(season, membersOnlyFolder), ...outer])
     explainingFailure(folder, () => runSync(finishInterrupted(syncDisk, toDiskPath(folder))));
 }

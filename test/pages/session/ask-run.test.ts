@@ -188,4 +188,16 @@ test("a sandboxed simulation answers in its own tab, outlasts an endless script,
   await showsRun(window.page, "The model’s moves");
   await takeControls(window.page);
   await window.page.locator(".player.turn[data-step='1']").waitFor();
+
+  await step("a question that is tagged #private in the file is left out of the next request", async () => {
+    const text = editor.disk.textsUnder(`${home}/simulations`)["counters.questions.md"]!;
+    editor.disk.put(`${home}/simulations/counters.questions.md`, text.replace("too?", "too? #private"));
+    const later = scriptedModel(["Both count alike."]);
+    world.languageModels = [later];
+    await window.page.getByRole("button", { name: "Ask about this run" }).click();
+    await paneOf(window.page).getByRole("textbox").fill("And A?");
+    await window.page.keyboard.press("Enter");
+    await paneOf(window.page).getByText("Both count alike.").waitFor();
+    expect(later.requests).toEqual([expect.not.stringContaining("Can B count too?")]);
+  });
 });

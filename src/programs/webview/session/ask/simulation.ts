@@ -46,7 +46,8 @@ export function writeSimulation(props: PaperTaskProps, options: Options = {}): v
     signal: AbortSignal,
   ): Promise<Prepared<SimulationProgress, SimulationChange>> => {
     const draft = unfinishedOf(progress);
-    if (draft) announceFailure(editor("keepSimulationDraft", { reading, draft: { ...draft, passage } }));
+    const keeping = draft && editor("keepSimulationDraft", { reading, draft: { ...draft, passage } });
+    announceFailure(keeping);
     paper = await loadTaskPaper(props);
     if (!paper) return { kind: "private" };
     const { prepareSimulation, checkDraftedLab } = await importWithRetry(() => import("./prepare-simulation"));
@@ -58,6 +59,8 @@ export function writeSimulation(props: PaperTaskProps, options: Options = {}): v
       const checking = checkDraftedLab(job, { signal, onProgress: (check) => status.dispatch({ check }) });
       return checking.finally(() => status.dispatch({}));
     });
+    // A slow save of the draft must not finish after its removal.
+    await Promise.allSettled([keeping]);
     // A draft that has used up its repairs cannot be continued.
     if (draft && prepared.kind === "failed" && !signal.aborted)
       announceFailure(editor("keepSimulationDraft", { reading }));

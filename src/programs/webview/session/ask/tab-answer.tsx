@@ -9,7 +9,7 @@ import { offerSimulations } from "#reading/ask/simulation-offers";
 import type { Prepared } from "#reading/ask/task";
 import { findTurn, markTurn } from "#reading/ask/turn-mark";
 import { literalText, turnsIn, withQuestion } from "#reading/model/asked-question";
-import { hasPrivateMarks } from "#reading/publishing/privacy";
+import { hasPrivateMarks, hasPrivateTag, newPrivateLineTest } from "#reading/publishing/privacy";
 import { languageModelContract, languageModelPageContract } from "#programs/wire/language-model";
 import { Queue } from "#programs/wire/queue";
 import { onFreeEscape } from "../../pane/free-escape";
@@ -41,6 +41,9 @@ export interface TabPort extends RunPort {
 /** A thread lasts from one visit to the next, so a request includes only its end. */
 const earlierTurnsMax = 6;
 
+/** Whether the reader has tagged a line of the stored thread as private since the tab read it. */
+const hasNewTag = (saved: string, body: string): boolean => saved.split("\n").some(newPrivateLineTest(body));
+
 class TabThread implements Thread {
   readonly conversation: Conversation<AnswerProgress, AnswerChange>;
   readonly isOwn = true;
@@ -59,7 +62,7 @@ class TabThread implements Thread {
   ) {
     const { kept, saved } = port;
     // The editor may persist a tab's state late, and a save may have failed, so either version can be the later one.
-    const body = saved.startsWith(kept.trim()) ? saved : kept;
+    const body = saved.startsWith(kept.trim()) || hasNewTag(saved, kept) ? saved : kept;
     this.#saved = body.startsWith(saved) ? saved : "";
     this.text = createStore<string, string>(body, (_, next) => next);
     this.text.subscribe(() => this.#save());
@@ -87,6 +90,13 @@ class TabThread implements Thread {
 
   get body(): string {
     return this.text.state;
+  }
+
+  /** Adopts the stored thread if more of it is private, so that the tab's untagged copy is never sent. */
+  catchUp(saved: string): void {
+    if (!hasNewTag(saved, this.body)) return;
+    this.#saved = saved;
+    this.text.dispatch(saved);
   }
 
   #save(): void {
@@ -133,6 +143,7 @@ class TabThread implements Thread {
     const { simulations, direction } = await this.#simulator.consult(subject, progress);
     const earlier = turns
       .slice(Math.max(0, index - earlierTurnsMax), index)
+      .filter(({ question: before, answer }) => !hasPrivateMarks(before) && !hasPrivateTag(answer?.text ?? ""))
       .flatMap(({ question: before, answer }) =>
         answer && !isRefusal(literalText(answer.text)) ? { question: before, reply: readSavedReply(answer.text) } : [],
       );
@@ -151,6 +162,7 @@ export function askInTab(port: TabPort, { lab, target, vocabulary }: AskedRun): 
   const page = pageElement();
   if (page.inert) return;
   thread ??= new TabThread(port, lab.paper || lab.title);
+  thread.catchUp(port.saved);
   thread.nextRun = askedFence(lab, target, vocabulary);
   const opener = document.activeElement;
   const root = htmlElement("div", { className: "tab-answer" });

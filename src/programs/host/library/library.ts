@@ -196,7 +196,8 @@ export class SessionLibrary implements vscode.Disposable {
 
   #scheduleRefresh(): void {
     clearTimeout(this.#timer);
-    this.#timer = setTimeout(() => void this.refresh(), debounceMs);
+    const refresh = (): void => void this.refresh().catch(ignoring("the next request for a session reports it"));
+    this.#timer = setTimeout(refresh, debounceMs);
   }
 
   async #readSeasons(): Promise<Seasons> {

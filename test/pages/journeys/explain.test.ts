@@ -197,7 +197,7 @@ test("a pasted commentary is read by keyboard, shared and discussed, and its pap
   await step("a claim shows the room its sentence", async () => {
     await meeting.getByRole("button", { name: /Why not agree/ }).click();
     await meeting.getByRole("button", { name: /^Reveal/ }).click();
-    await meeting.getByRole("link", { name: "The log survives that" }).click();
+    await meeting.getByRole("link", { name: "The log survives such cuts" }).click();
     await meeting.getByRole("img", { name: /The log outlives its harbours/ }).waitFor();
     await meeting.getByRole("button", { name: /^Return/ }).click();
     await meeting.getByText("must sell tickets").waitFor();

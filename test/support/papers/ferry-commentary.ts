@@ -12,7 +12,7 @@ export const ferryRemarks = [
   `
 Remark: Why not agree at once?
 Passage: We believe that availability matters more … between distant offices
-Because an office must sell tickets while it is cut off. The log survives that {{The log outlives its harbours}}.
+Because an office must sell tickets while it is cut off. The log survives such cuts {{The log outlives its harbours}}.
 Picture: none
 `,
   `

@@ -11,13 +11,13 @@ vi.mock("#programs/webview/platform/import-with-retry", () => ({ importBundle: a
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-it("ends a worker after a second of silence, but not one that is starting or making progress", async () => {
+it("ends a worker after a minute of silence, but not one that is starting or making progress", async () => {
   const director = directorInWorker({ loadLab: async () => paxos, loadWorkerSource: async () => "" });
   const outcome = director("paxos", { kind: "describe", casts: {} }).catch((error: Error) => error.message);
   await vi.advanceTimersByTimeAsync(5000);
   for (let tick = 0; tick < 3; tick++) {
     worker.dispatchEvent(new MessageEvent("message", { data: { kind: "progress" } }));
-    await vi.advanceTimersByTimeAsync(999);
+    await vi.advanceTimersByTimeAsync(59_999);
   }
   expect(stop).not.toHaveBeenCalled();
   await vi.advanceTimersByTimeAsync(1);

@@ -171,7 +171,7 @@ describe("a commentary", () => {
       [
         "Why not agree at once?",
         expect.stringMatching(/^We believe.*offices$/),
-        expect.stringMatching(/^Because an office.*survives that\.$/),
+        expect.stringMatching(/^Because an office.*survives such cuts\.$/),
       ],
       [
         "Why seal a segment?",

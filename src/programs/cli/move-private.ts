@@ -9,7 +9,7 @@ const loadPublisher = () => import("#programs/site/publishing");
 
 const describe = ({ path, line, reason }: Doubt): string => `${path}:${line + 1}: ${reason}`;
 
-/** Asks about one doubt, and writes the answer. Returns false if there is none. */
+/** Asks about one doubt, and writes the answer. Returns false if the person gives none. */
 export async function askAbout(doubt: Doubt): Promise<boolean> {
   const { moves, public: asPublic } = doubt.answers();
   const options = [

@@ -1,7 +1,7 @@
 // Puts a request through the gate, just before it is sent to a model or shown for copying.
 import { passesGate } from "../publishing/gate";
 
-/** `tagged` lets no text close its tag. */
+/** Matches whole parts of a request. `tagged` escapes a part's text, so the text cannot close the part early. */
 export const partsNamed = (tags: string): RegExp => new RegExp(String.raw`^<(${tags})>\n[^]*?\n</\1>$`, "gm");
 
 /** The paper, the guides and the simulations may print anything, so the gate reads only the rest. */

@@ -111,19 +111,6 @@ export function withoutSpans(text: string, removed: readonly Span[]): string {
   return result + text.slice(at);
 }
 
-/** No renderer shows a diagram's comments, so a way out drops them. Every line keeps its number. */
-export function withoutDiagramComments(markdown: string): string {
-  if (!markdown.includes("%%") || !/mermaid/i.test(markdown)) return markdown;
-  const diagrams = allBlocks(readIntendedBlocks(markdown)).filter(
-    (each) => each.kind === "fence" && isDiagram(each.info),
-  );
-  const isInDiagram = (line: number): boolean => diagrams.some(({ start, end }) => start <= line && line < end);
-  return markdown
-    .split(/(?<=\n|\r(?!\n))/)
-    .map((text, line) => (isInDiagram(line) ? text.replace(diagramComment, "") : text))
-    .join("");
-}
-
 export function withoutComments(markdown: string): string {
   if (!mayHaveComment(markdown)) return markdown;
   const original = markdown.replace(/\r\n?/g, "\n");

@@ -23,8 +23,6 @@ export interface GateRules {
   readonly withholdsMinutes?: boolean;
   /** Set for a website. Members may see the calls in the lines that an import has kept. */
   readonly checksImportedLines?: boolean;
-  /** Set by a way out that applies `withoutDiagramComments`. */
-  readonly omitsDiagramComments?: boolean;
   /** From `taggedLinesIn`. */
   readonly taggedLines?: ReadonlySet<string>;
 }
@@ -36,9 +34,9 @@ const publicMark = /\s*<!-- *public *-->|\s# public\s*$/g;
 export const withoutPublicMarks = (text: string): string => text.replace(/ ?<!-- *public *-->/g, "");
 
 /** A comment that has been answered as public, or a mark that is escaped. */
-const clearedComment = /<!-- *public *-->(?:<!--.*?(?:-->|$)|%%.*?(?:%%|$)|\[.*)|\\(?:<!--|%%)/g;
+const clearedComment = /<!-- *public *-->(?:<!--.*?(?:-->|$)|%%.*?(?:%%|$))|^\s*<!-- *public *-->\[|\\(?:<!--|%%)/g;
 
-/** Answers a line's comments. A mark at the end of the line would also clear any comment that is added later. */
+/** Marks each comment in a line as public. One mark at the end of the line would also cover comments added later. */
 export const withPublicComments = (line: string): string =>
   /<!--|%%/.test(line)
     ? line.replace(/(?:<!-- *public *-->)?(<!--(?! *public *-->).*?(?:-->|$)|%%.*?(?:%%|$))/g, `${publicComment}$1`)
@@ -76,7 +74,7 @@ interface Line {
 }
 
 /** A listing cannot hold the answer, so it takes the one on the line above it. */
-function markdownLines(source: string, { checksImportedLines, omitsDiagramComments }: GateRules): readonly Line[] {
+function markdownLines(source: string, checksImportedLines = false): readonly Line[] {
   const { bodyOffset = 0, bodyLine = 0 } = findFrontMatter(source) ?? {};
   const body = source.slice(bodyOffset);
   const lines = splitIntoLines(source);
@@ -96,13 +94,10 @@ function markdownLines(source: string, { checksImportedLines, omitsDiagramCommen
       const line = lines[at] ?? "";
       if (isAnswered) answered.add(at);
       if (block.kind === "fence" && block.info === "page" && !checksImportedLines) imported.add(at);
-      if (block.kind !== "fence") prose[at] = isAnswered ? "" : line.replace(formulaComment, "%%");
-      else if (proseFence.test(block.info)) prose[at] = isAnswered ? "" : line;
-      else if (isDiagram(block.info)) {
-        const [comment = ""] = line.match(diagramComment) ?? [];
-        // A comment that speaks of privacy may be about the whole diagram.
-        prose[at] = isAnswered ? "" : omitsDiagramComments ? comment.slice(2).trim() : comment;
-      } else code.add(at);
+      if (block.kind !== "fence") prose[at] = line.replace(formulaComment, "%%");
+      else if (proseFence.test(block.info)) prose[at] = line;
+      else if (isDiagram(block.info)) prose[at] = line.match(diagramComment)?.[0] ?? "";
+      else code.add(at);
       if (block.kind === "fence" && code.has(at) && !/^(?:$|te?xt|plain|md|markdown)/i.test(block.info))
         programs.add(at);
     }
@@ -113,7 +108,7 @@ function markdownLines(source: string, { checksImportedLines, omitsDiagramCommen
   };
   return lines.map((text, at) => ({
     text,
-    prose: prose[at] ?? "",
+    prose: answered.has(at) ? "" : (prose[at] ?? ""),
     place: placeOf(text, at),
     isProgram: programs.has(at),
     isAnswered: answered.has(at) || text.search(publicMark) >= 0,
@@ -133,7 +128,7 @@ function repeats(text: string, taggedLines: ReadonlySet<string>): boolean {
   );
 }
 
-/** The list of marks. `<!-- public -->` at the end of a line clears a guess, but not a tag or a comment. */
+/** The one list of private marks. `<!-- public -->` at the end of a line clears a guess, but not a tag or a comment. */
 function doubtAbout({ text, prose, place, isProgram, isAnswered }: Line, rules: GateRules): DoubtKind | undefined {
   const { isPlain, hasCall = knownCall, contacts, withholdsMinutes, taggedLines } = rules;
   if (text.trim() === "" || (isAnswered && place === "code")) return undefined;
@@ -141,12 +136,7 @@ function doubtAbout({ text, prose, place, isProgram, isAnswered }: Line, rules: 
   const uncleared = prose.replace(clearedComment, "").replace(publicMark, "");
   if (!isPlain && hasCommentMark(withoutDirectives(withoutSyntaxComments(uncleared)))) return "comment";
   if (isAnswered) return undefined;
-  if (
-    place === "tags"
-      ? privateAmongTags.test(text) || hasPrivateLabel(prose, false)
-      : hasPrivateLabel(prose, place === "field")
-  )
-    return "label";
+  if ((place === "tags" && privateAmongTags.test(text)) || hasPrivateLabel(prose, place === "field")) return "label";
   if (place === "location") return undefined;
   if (hasCall(isProgram ? text.replace(/password|passphrase/gi, "") : text)) return "call";
   if (taggedLines && repeats(text, taggedLines)) return "repeat";
@@ -155,7 +145,7 @@ function doubtAbout({ text, prose, place, isProgram, isAnswered }: Line, rules: 
 }
 
 export function findDoubts(text: string, rules: GateRules = {}): readonly LineDoubt[] {
-  const lines = rules.isPlain ? splitIntoLines(text).map(plainLine) : markdownLines(text, rules);
+  const lines = rules.isPlain ? splitIntoLines(text).map(plainLine) : markdownLines(text, rules.checksImportedLines);
   return lines.flatMap((each, line) => {
     const kind = doubtAbout(each, rules);
     return kind === undefined ? [] : { line, kind };
@@ -166,7 +156,7 @@ export function findDoubts(text: string, rules: GateRules = {}): readonly LineDo
 export const doubtsInYaml = (yaml: string): readonly LineDoubt[] =>
   findDoubts(`---\n${yaml.replace(/^---/gm, "")}\n---\n`).map(({ line, kind }) => ({ line: line - 1, kind }));
 
-/** Makes a text public. A way out calls this on the very text that it is about to send. */
+/** Whether a text may be made public. Call this on the exact text that is about to be sent or published. */
 export const passesGate = (text: string, rules?: GateRules): text is Public<string> =>
   findDoubts(text, rules).length === 0;
 

@@ -44,8 +44,9 @@ const otherMarks = [
   ),
   /\[\[(?:private\/|secret\]\])|\[!secret\]|(?<!\w)@private\b|class="private"|#\+begin_comment|🔒|＃private|\bprivate#(?!\w)|\S\s+#\s+private\W*$/iu,
   /^\W*(?:status|visibility|access|privacy|tags?)\W(?:.*,)?\W*(?:private|confidential|draft)\W*(?:,|$)|^\W*draft\W+(?:true|yes)\b|\b(?:publish|share)::\s*(?:false|no)\b/i,
-  // An imperative. With a subject, these words describe a paper's authors, and with such an object a protocol.
+  // “Do not publish” is an instruction, unless it describes a paper's authors or a protocol.
   /(?<!\b(?!(?:please|so|but|and|organi[sz]ers)\b)(?:[a-z]+s|they|we) )\b(?:do not|don['’]t) publish\b(?! an? (?:result|value|message|event|update)\b)/i,
+  /(?<!\b(?:they|authors|we) )\b(?:do not|don['’]t) publish(?: (?:this|these|it)\b|\W*$)/i,
   /\bnot for (?:publication|distribution|circulation|sharing|the (?:web)?site)\b|\b(?:(?:do not|don['’]t) (?:put|post)(?: \w+){0,4} on|(?:keep|leave)(?: \w+){0,4} off) the (?:public )?(?:web ?)?site\b/i,
   // Word processors escape a comment's marks, or turn its hyphens into a dash.
   /\\<\\?!\\?-\\?-|<\\!--|\\%\\%|<!\s?[–—]/,

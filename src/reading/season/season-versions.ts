@@ -8,7 +8,6 @@ import type { Problem } from "../model/problem";
 import type { LabRegistry, ParsedSession, Session } from "../model/session";
 import { detailsFile, mayPublish, minutesFileOf, movedTextFileOf } from "../publishing/audience";
 import { callTest, locationsOf } from "../publishing/calls";
-import { withoutDiagramComments } from "../publishing/comments";
 import { isPrivateFile } from "../publishing/private-files";
 import { remarksFileOf, withRemarks } from "../remarks/attach-remarks";
 import { parseSession } from "../session/parse-session";
@@ -101,9 +100,7 @@ export class SeasonVersions {
     const marked = this.#files.filter((file) => belongsToSession(file) && isPrivateFile(file.source));
     this.#withheld = new Set([...outdone.map(({ original }) => original), ...marked].map(({ fileName }) => fileName));
     if (!hasPassedGate) this.#findDoubts();
-    const isClear =
-      this.#doubts.size + this.#withheld.size === 0 &&
-      !this.#files.some(({ fileName }) => this.#hasDiagramComments(fileName));
+    const isClear = this.#doubts.size + this.#withheld.size === 0;
     this.shown = isClear ? this.stored : this.#parse((file) => this.#publicText(file));
   }
 
@@ -114,9 +111,7 @@ export class SeasonVersions {
     const names = [...new Set([...this.#partsOf(fileName), ...(this.stored.own.book ? ["season.md"] : [])])];
     const doubts = names.flatMap((name) => this.#doubts.get(name) ?? []);
     const differs = (name: string): boolean =>
-      this.#withheld.has(name) ||
-      this.#hasDiagramComments(name) ||
-      this.#movedFrom(name) + detailsSection(this.details?.[name]) !== "";
+      this.#withheld.has(name) || this.#movedFrom(name) + detailsSection(this.details?.[name]) !== "";
     if (doubts.length > 0) return { publicVersion, doubts };
     return names.some(differs) ? { publicVersion } : {};
   }
@@ -139,11 +134,6 @@ export class SeasonVersions {
 
   #movedFrom(fileName: string): string {
     return this.#ignored.get(movedTextFileOf(fileName)) ?? "";
-  }
-
-  #hasDiagramComments(fileName: string): boolean {
-    const text = (this.#files.find((file) => file.fileName === fileName)?.source ?? "") + this.#minutesOf(fileName);
-    return withoutDiagramComments(text) !== text;
   }
 
   #minutesOf(fileName: string): string {
@@ -172,16 +162,15 @@ export class SeasonVersions {
     if (this.#withheld.has(fileName)) return isRemarksFile(file) ? "" : undefined;
     const doubts = this.#partsOf(fileName).flatMap((name) => this.#doubts.get(name) ?? []);
     const minutes = this.#doubts.has(minutesFileOf(fileName)) ? "" : this.#minutesOf(fileName);
-    if (doubts.length === 0) return withoutDiagramComments(joined(source, minutes));
-    return belongsToSession(file) ? "" : joined(factsOf(file, doubts), withoutDiagramComments(minutes));
+    if (doubts.length === 0) return joined(source, minutes);
+    return belongsToSession(file) ? "" : joined(factsOf(file, doubts), minutes);
   }
 
   #findDoubts(): void {
     const { own } = this.stored;
     const sessions = [...this.stored.sessions.values()].map(({ session }) => session);
     const locations = locationsOf({ ...own, sessions: [...sessions, ...Object.values(this.details ?? {})] });
-    const hasCall = mayPublish(own, "call-links") ? () => false : callTest(locations, [], own.ask);
-    const rules = { hasCall, omitsDiagramComments: true };
+    const rules = { hasCall: mayPublish(own, "call-links") ? () => false : callTest(locations, [], own.ask) };
     for (const file of this.#files.filter(({ fileName }) => !this.#withheld.has(fileName))) {
       const minutes = { fileName: minutesFileOf(file.fileName), source: this.#minutesOf(file.fileName) };
       for (const doubt of [...doubtsIn(file, rules), ...doubtsIn(minutes, rules)])

@@ -5,7 +5,7 @@ import { expect, it } from "vitest";
 import { readMinutes } from "#reading/minutes/minutes";
 import { readNotes } from "#reading/notes/notes";
 import { movedTextBetween } from "#reading/season/moved-text";
-import { movedPassages, undoMove } from "#programs/site/publishing";
+import { doubtsInSeason, movedPassages, undoMove } from "#programs/site/publishing";
 import { readSeasonFolder } from "#programs/site/read/read-season-folder";
 import { clubFolder, type Files, reading, registry, season, session } from "./club-folder";
 import { moveLosingNothing, publishable } from "./publishable";
@@ -128,6 +128,26 @@ it("a script's undo leaves a passage that has no mark, because nothing would sto
   const folder = clubFolder({ "1-a.md": shown, "members-only/1-a.md": movedTextBetween(whole, shown) });
   await undoMove(folder);
   expect(wordsIn(readFileSync(join(folder, "1-a.md"), "utf8"), "qq")).toEqual(["qqb"]);
+});
+
+it("a script's undo leaves a comment that came from a listing, where it would stop nothing", async () => {
+  const whole = session(1, "```xml\n<a/>\n<!-- qqa is ill -->\n```");
+  const shown = session(1, "```xml\n<a/>\n```");
+  const folder = clubFolder({ "1-a.md": shown, "members-only/1-a.md": movedTextBetween(whole, shown) });
+  expect([await undoMove(folder), readFileSync(join(folder, "1-a.md"), "utf8")]).toEqual([[], shown]);
+});
+
+it("takes a private footnote's reference with it, so that the session can be published", async () => {
+  const folder = clubFolder({ "1-a.md": session(1, "zzone.[^1] Match `[^1]`.\n\n[^1]: It was qqa. #private") });
+  await moveLosingNothing(folder);
+  expect(readFileSync(join(folder, "1-a.md"), "utf8").trim()).toBe(session(1, "zzone. Match `[^1]`.").trim());
+});
+
+it("can move a field's comment and leave the field", async () => {
+  const withRoom = (room: string): string => session(1, "zzone").replace("---\n", `---\nwhere: ${room}\n`);
+  const folder = clubFolder({ "1-a.md": withRoom('"Room 4" # ask qqa for the key #private') });
+  (await doubtsInSeason(folder))[0]!.answers().moves[0]!.write();
+  expect(readFileSync(join(folder, "1-a.md"), "utf8")).toBe(withRoom('"Room 4"'));
 });
 
 it("leaves a season without private text alone, with its answers and its links", async () => {

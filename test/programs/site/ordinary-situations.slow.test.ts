@@ -44,6 +44,8 @@ it.each([
   ["an internal heading", "### Internal\n\nSECRET"],
   ["a heading that says so", "### Not public\n\nSECRET"],
   ["a heading for the organisers", "### Just for organisers\n\nSECRET"],
+  ["an instruction after a plural", "### Budget figures do not publish\n\nSECRET"],
+  ["a comment after an answered link", "Private: a key <!-- public -->[b](https://example.org) <!-- SECRET -->"],
   ["an instruction", "Do not put this on the website: SECRET is leaving."],
   ["an internal column", "| Item | Remark (internal) |\n|---|---|\n| Slides | SECRET |"],
   ["a link after a calling service's name", "Jitsi: https://jitsi.uni.example/SECRET"],
@@ -59,7 +61,6 @@ it.each([
     "tools' directives",
     "<!-- markdownlint-disable MD013 -->\n<!-- toc -->\nPLAIN3\n<!-- tocstop -->\n<!-- prettier-ignore -->",
   ],
-  ["a diagram without its comment", "```mermaid\ngraph TD\n  %% SECRET\n  PLAIN3 --> B\n```"],
   ["a percentage and a remainder", "PLAIN3\n\n$$\n99.9% of h % n\n$$"],
   ["a password in a program", '```java\nString password = "hunter2"; // PLAIN3\n```'],
   ["a repository and a metric", "PLAIN3 Clone git@github.com:etcd-io/raft.git, and measure recall@10.5."],
@@ -119,7 +120,8 @@ it.each([
 it.each([
   ["an unknown tool's directive", "<!-- boatlint: off -->\nPLAIN3"],
   ["a comment in a formula", "PLAIN3\n\n$$\nx % the unknown\n$$"],
-  ["a label in a diagram's comment", "```mermaid\ngraph TD\n  %% Private: keys\n  PLAIN3 --> B\n```"],
+  ["a comment in a diagram", "```mermaid\ngraph TD\n  %% the normal case\n  PLAIN3 --> B\n```"],
+  ["a comment in a link's definition", "[//]: # (an aside)\n\nPLAIN3"],
   ["a label in a lesson", "PLAIN3\n\nPrivate: the signing key"],
 ])("stops at %s, until it is answered as public", async (_, text) => {
   const site = website(inSection(text));

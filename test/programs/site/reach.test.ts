@@ -34,6 +34,7 @@ it.each([
   ],
   ["a||<!-- formerly: y -->|## Complaint about x||It was y. #private||## b", "a||## b"],
   ["---|readings:|  - id: a|    why: x #private|    link: b|---", "---|readings:|  - id: a|    link: b|---"],
+  ["---|id: a|presenter: x # #private|---", "---|id: a|---"],
   ["---|readings:|  - id: x|    title: y #private|  - id: b|---", "---|readings:|  - id: b|---"],
 ])("a script reduces %j to %j", (source, text) =>
   expect(afterScriptMove(lines(source))).toEqual({ text: lines(text), stops: false }),
@@ -57,6 +58,9 @@ it.each([
   ["a||Organiser notes #private||x||y", "Organiser notes #private||x||y"],
   ["a||Everything below is for us. #private||x||## y", "Everything below is for us. #private||x||## y"],
   ["::: point p|x?|<!-- not this one -->|y|:::||a", "::: point p|x?|<!-- not this one -->|y|:::"],
+  ["a||```mermaid|b|%% organisers only from here down|x|```", "```mermaid|b|%% organisers only from here down|x|```"],
+  ["---|presenter: a # chase x #private|---", "# chase x #private"],
+  ["---|presenter: x # is ill #private|---", "presenter: x # is ill #private"],
   ["Read it.|Chase x. #private", "Chase x. #private"],
   ["a||Chase x. #private <!-- and y -->||y", "Chase x. #private <!-- and y -->||y"],
   ["Read section 3. Join at https://zoom.us/j/5551234567", "Read section 3. Join at https://zoom.us/j/5551234567"],

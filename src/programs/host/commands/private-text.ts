@@ -22,7 +22,7 @@ const holdsNotes = ({ notes }: Services, document: vscode.TextDocument): boolean
 function decorationsOf(document: vscode.TextDocument): vscode.DecorationOptions[] {
   const text = document.getText();
   if (!mayBeSession(document.uri) || isPrivateFile(text)) return [];
-  return findDoubts(text, { omitsDiagramComments: true }).map(({ line, kind }) => ({
+  return findDoubts(text).map(({ line, kind }) => ({
     range: document.lineAt(line).range,
     hoverMessage: vscode.l10n.t("{0} To take it out of this file, choose Make Selection Private.", doubtReasons[kind]),
   }));

@@ -6,6 +6,7 @@ import { parseDocument } from "yaml";
 import { endingInBlankLine, keepingLineEndings, withLineFeeds } from "#reading/lossless";
 import { findFrontMatter } from "#reading/markdown/front-matter";
 import { allBlocks, readIntendedBlocks } from "#reading/markdown/block-model";
+import { readInlines } from "#reading/markdown/inline-model";
 import type { DoubtKind } from "#reading/model/doubt";
 import { findMinutes } from "#reading/minutes/minutes";
 import { withMinutesSection } from "#reading/minutes/write-minutes";
@@ -21,7 +22,7 @@ import {
   withPublicComments,
 } from "#reading/publishing/gate";
 import { splitLocation } from "#reading/publishing/location";
-import { hasCommentMark, withoutPrivateTags } from "#reading/publishing/privacy";
+import { hasCommentMark, hasPrivateTag, withoutPrivateTags } from "#reading/publishing/privacy";
 import { textsAfterMove, withoutLines } from "#reading/season/moved-text";
 import { fieldsOf } from "#reading/season/members-only";
 import { editField, quoted, setField, type TextEdit } from "#reading/session/edit-front-matter";
@@ -137,6 +138,15 @@ function moveMinutes(file: StoredFile, minutes: string, extent: Extent): readonl
   return editsOf(file, texts);
 }
 
+/** Removes the references to the footnotes that `moved` defines, because a missing footnote stops publishing. */
+function withoutFootnoteMarks(source: string, moved: string): string {
+  if (!moved.includes("[^")) return source;
+  const marks = readInlines(source).filter(
+    ({ kind, from, to }) => kind === "footnote" && moved.includes(`${source.slice(from, to)}:`),
+  );
+  return withoutSpans(source, marks);
+}
+
 function moveLines(file: StoredFile, line: number, { label, ...extent }: Choice): Move {
   const source = withLineFeeds(file.source);
   const all = source.split("\n");
@@ -146,7 +156,9 @@ function moveLines(file: StoredFile, line: number, { label, ...extent }: Choice)
   const isMinutes = file.isSession && extent.start === line && findMinutes(all)?.start === line;
   return {
     ...answerOf(text, () =>
-      isMinutes ? moveMinutes(file, text, extent) : reduceTo(file, withoutLines(source, extent)),
+      isMinutes
+        ? moveMinutes(file, text, extent)
+        : reduceTo(file, withoutFootnoteMarks(withoutLines(source, extent), text)),
     ),
     label,
     lines: extent,
@@ -163,9 +175,20 @@ function moveComments(file: StoredFile, line: number): readonly Move[] {
   const text = comments.map(({ from, to }) => source.slice(from, to)).join(" ");
   const lines = { start: line, end: lineAt(comments.at(-1)?.to ?? 0) + 1 };
   const rest = withoutSpans(source, comments).split("\n");
-  // An arrow has ended the comment sooner than its author meant.
+  // A “-->” within the comment has ended it sooner than its author meant.
   if (rest[line]?.includes("-->")) return [];
   return [{ ...answerOf(text, () => reduceTo(file, rest.join("\n"))), label: "Only the comment", lines, unmarked: [] }];
+}
+
+/** Takes a tagged YAML comment off the end of a field. A comment that is only the tag is about the field instead. */
+function moveFieldComment(file: StoredFile, line: number): Move | undefined {
+  const source = withLineFeeds(file.source);
+  const lines = source.split("\n");
+  const [, field = "", text = ""] = /^(.*?\S)\s+(# .*)/.exec(lines[line] ?? "") ?? [];
+  if (hasPrivateTag(field) || !/\p{L}/u.test(withoutPrivateTags(text)) || !keepsFields(source, line, field))
+    return undefined;
+  const answer = answerOf(text, () => reduceTo(file, lines.with(line, field).join("\n")));
+  return { ...answer, label: "Only the comment", lines: { start: line, end: line + 1 }, unmarked: [] };
 }
 
 const moveWhole = (file: StoredFile): Move => ({
@@ -193,23 +216,24 @@ function movesOf(file: StoredFile, line: number, kind: DoubtKind, isMarked: bool
     line < (findFrontMatter(source)?.bodyLine ?? 0) && lines.findLast((each, at) => at <= line && /^\w/.test(each));
   if (kind === "label" && field && fieldOfFile.test(field))
     return { moves: file.fileName === "season.md" ? [] : [moveWhole(file)] };
+  const fieldComment = field && kind === "tag" && moveFieldComment(file, line);
+  if (fieldComment) return { moves: [fieldComment, ...moves] };
   const hasComment = kind === "comment" || (field && hasCommentMark(moves[0]?.text ?? ""));
   if (!hasComment) return { moves, isCertain: isKnown && isMarked };
   const isInline = !choices.some(({ label }) => /comment|closing/.test(label));
   return { moves: [...(isInline ? moveComments(file, line) : []), ...moves] };
 }
 
-/** Within a value that takes several lines, a YAML comment would be text. */
-function takesYamlComment(source: string, at: number): boolean {
+/** Whether replacing a line leaves the front matter's data unchanged. Within some values, “#” starts no comment. */
+function keepsFields(source: string, at: number, replacement: string): boolean {
   const dataOf = (text: string): string => {
     const document = parseDocument(findFrontMatter(text)?.yaml ?? "", { schema: "failsafe" });
     return document.errors.length > 0 ? text : JSON.stringify(document);
   };
-  const lines = source.split("\n");
-  return dataOf(lines.with(at, `${lines[at]} # public`).join("\n")) === dataOf(source);
+  return dataOf(source.split("\n").with(at, replacement).join("\n")) === dataOf(source);
 }
 
-/** A tag is answered by removing it, a listing or a formula as a whole, and a comment by a mark directly before it. */
+/** Removes a tag. For any other doubt, adds the public mark above a listing, before a comment or after the line. */
 function declarePublic(file: StoredFile, line: number, kind: DoubtKind): Answer {
   const source = withLineFeeds(file.source);
   const lines = source.split("\n");
@@ -229,7 +253,8 @@ function declarePublic(file: StoredFile, line: number, kind: DoubtKind): Answer 
   if (kind === "tag") return replacing(withoutPrivateTags(text).trimEnd());
   if (kind === "comment") return replacing(withPublicComments(text));
   const [yaml, at] = isYaml(file) ? [`---\n${source}\n---\n`, line + 1] : [source, line];
-  if (at < (findFrontMatter(yaml)?.bodyLine ?? 0) && takesYamlComment(yaml, at)) return replacing(`${text} # public`);
+  const commented = `${text} # public`;
+  if (at < (findFrontMatter(yaml)?.bodyLine ?? 0) && keepsFields(yaml, at, commented)) return replacing(commented);
   return replacing(text.replace(/(?:\s*\|)?\s*$/, (end) => ` ${publicComment}${end}`));
 }
 
@@ -283,7 +308,7 @@ export function roomDoubts(file: StoredFile): readonly Doubt[] {
 export const asPrivateFile: TextEdit = (source) =>
   findFrontMatter(source) ? setField("private", "true")(source) : `---\nprivate: true\n---\n${source}`;
 
-/** For a file whose name or title raises the doubt. The answer has a line of its own. */
+/** For a file whose name or title raises the doubt. A public mark on a line of its own answers it. */
 export function nameDoubts(file: StoredFile, reason: string): readonly Doubt[] {
   if (file.source.split(/\r?\n/).includes(publicComment)) return [];
   const move = moveWhole(file);

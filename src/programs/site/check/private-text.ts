@@ -9,7 +9,6 @@ import type { Audience, LabRegistry, Season } from "#reading/model/session";
 import { type NoteFileContents, readNotes } from "#reading/notes/notes";
 import { mayPublish, minutesFileOf } from "#reading/publishing/audience";
 import { type CallTest, callTest } from "#reading/publishing/calls";
-import { withoutDiagramComments } from "#reading/publishing/comments";
 import { type GateRules, withoutPublicMarks } from "#reading/publishing/gate";
 import { splitLocation } from "#reading/publishing/location";
 import { publicSeason, type PublicSeason } from "#reading/publishing/privacy";
@@ -94,7 +93,7 @@ export function redactSeason(
   const { doubts, pageDoubts, rules } = seasonGate(stored, written, notes, now);
   const isImportedLinePublic = importedLineTest(stored);
   const publish = (fileName: string, original: string): string => {
-    const text = withoutDiagramComments(withoutPublicMarks(original));
+    const text = withoutPublicMarks(original);
     const isKept = (line: string): boolean => isImportedLinePublic(line, fileName);
     const signed = extractKeptLines(text).every(isKept) ? text : filterKeptLines(text, isKept);
     return withHashedFormerTitles(mayPublish(written, "names") ? signed : withoutNames(signed));

@@ -82,7 +82,7 @@ function closingLine(lines: readonly string[], line: number): number {
   const step = (each: string): number => (rangeEnd.test(each) ? -1 : Number(rangeStart.test(each)));
   const paired = find((each) => rangeMark.test(each) && (depth += step(each)) === 0);
   if (paired >= 0 || !text.includes("<!--")) return paired;
-  // An arrow or an inner comment ends a comment sooner than its author meant.
+  // A “-->” or an inner comment ends a comment sooner than its author meant.
   const closing = text.includes("-->") ? line : find((each) => each.includes("-->"));
   const next = lines.findIndex((each, at) => at > closing && /<!--|^#+ /.test(each));
   return lines.slice(0, next < 0 ? undefined : next).findLastIndex((each) => each.includes("-->"));

@@ -85,7 +85,6 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
     contacts: season.audience === "internal" ? undefined : [season.ask ?? ""],
     withholdsMinutes: !mayPublish(season, "minutes"),
     checksImportedLines: true,
-    omitsDiagramComments: true,
     taggedLines: new Set([
       ...taggedLinesIn([...textsIn([...all, ...ignored]), ...hiddenPoints.map(({ text }) => `${text} #private`)]),
       ...privateQuestions,
@@ -235,7 +234,7 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
       // The website omits most imported lines, but a meeting shows them.
       ...all
         .filter((file) => !privateFiles.includes(file) && extractKeptLines(file.source).length > 0)
-        .flatMap((file) => fileDoubts({ ...file, folder }, { hasCall, omitsDiagramComments: true })),
+        .flatMap((file) => fileDoubts({ ...file, folder }, { hasCall })),
       ...ignored
         .filter(({ fileName }) => unpublished.includes(fileName))
         .flatMap((file) => doubtsOf(file, { ...rules, contacts: undefined, withholdsMinutes: false })),

@@ -2,7 +2,7 @@
 import { join, relative, sep } from "node:path";
 import { ideasFileName } from "#reading/ideas/idea";
 import { membersOnlyFolder, movedTextFileOf } from "#reading/publishing/audience";
-import { passesGate } from "#reading/publishing/gate";
+import { findDoubts, passesGate } from "#reading/publishing/gate";
 import { restorablePassages } from "#reading/season/moved-text";
 import { writeTexts } from "../check/doubts";
 import { listFilesUnder, readTextSync } from "../files";
@@ -26,7 +26,8 @@ function passagesFrom(folder: string, fileName: string): readonly MovedPassage[]
   return restorablePassages(source, moved).map(({ text, restored }) => ({
     path: join(folder, fileName),
     text,
-    isMarked: !passesGate(text),
+    // A comment or a label is no mark once it is back in a listing.
+    isMarked: !passesGate(text) && findDoubts(restored().text).length > findDoubts(source).length,
     restore() {
       if (readTextSync(join(folder, store)) !== moved)
         throw new Error(`${join(folder, store)} has changed. Try again.`);
@@ -53,7 +54,7 @@ export async function movedPassages(folder: string): Promise<readonly MovedPassa
   ];
 }
 
-/** Puts back the passages that still have a mark, so that none of them becomes public unasked. */
+/** Puts back only the passages that would stop publishing again. */
 export async function undoMove(folder: string): Promise<readonly MovedPassage[]> {
   const passage = (await movedPassages(folder)).find(({ isMarked }) => isMarked);
   passage?.restore();

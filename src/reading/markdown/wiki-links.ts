@@ -28,9 +28,6 @@ export const findWikiLinks = (text: string): readonly WikiLink[] =>
     label,
   }));
 
-export const writeWikiLink = ({ isEmbed, target, bar, label }: WikiLink): string =>
-  `${isEmbed ? "!" : ""}[[${[target, label].filter(Boolean).join(bar)}]]`;
-
 /** Returns the file that a link names, and the destination and label of the equivalent Markdown link. */
 export function wikiLinkAsLink({ isEmbed, target, label }: Pick<WikiLink, "isEmbed" | "target" | "label">) {
   const parts = target.split("#").map((part) => part.trim());

@@ -415,8 +415,9 @@ it.each<readonly [string, (it: Session) => unknown, boolean]>([
   pane.open({ lab: "raft" });
   act(opened);
   expect(pane.showsRun).toBe(stays);
+  // Resume prefers the run that the reader has played to one that they only opened.
   if (!stays) pane.resume();
-  expect(pane.run?.target.lab).toBe("raft");
+  expect(pane.run?.target.lab).toBe(stays ? "raft" : "vr");
 });
 
 it("lowers a narrow window's sheet on leaving the guide, and raises it for a run", () => {

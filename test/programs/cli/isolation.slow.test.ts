@@ -16,14 +16,14 @@ mkdirSync(join(root, "labs"));
 afterAll(() => rmSync(root, { recursive: true }));
 
 /** Writes a counter. The compiler allows the name `process` only in a file that declares it somewhere. */
-function counter(name: string, { top = "", title = '"Count"', limit = "2", more = "" }): string {
+function counter(name: string, { top = "", title = '"Count"', limit = "2", invariant = "", more = "" }): string {
   const path = join(root, "labs", `${name}.lab.ts`);
   writeFileSync(
     path,
     `import { protocol } from "./lab-kit"; const same = (process) => process; ${top}
 export default protocol({
   title: ${title}, nodes: ["A", "B"], init: () => ({ n: 0 }), requests: ({ n }) => (n < ${limit} ? [{ type: "count" }] : []),
-  onRequest: ({ n }) => ({ n: n + 1 }), onMessage: {}, invariants: { counts: { title: "Counts", holds: ([a]) => a.n >= 0 } },
+  onRequest: ({ n }) => ({ n: n + 1 }), onMessage: {}, invariants: { counts: { title: "Counts", holds: ([a]) => a.n >= 0, ${invariant} } },
   settings: { most: ["Most", 1, 2, 2] }, ${more}
 });`,
   );
@@ -98,8 +98,20 @@ it("tells the publisher why a simulation cannot be checked, and still draws its 
   });
 });
 
-it("gives no verdict on a goal that the chosen settings exclude, and says that the invariants hold", () => {
-  const more = `reachable: { two: { title: "Two", holds: ([a], run) => a.n === 2 && run.settings.most === 2 } },`;
-  const { status, stdout } = call("check", counter("goal", { more }), "--set", "most=1");
+const goal = `reachable: { two: { title: "Two", holds: ([a], run) => a.n === 2 && run.settings.most === 2 } },`;
+
+it("gives no verdict on a goal that a lower bound may exclude, and says that the invariants hold", () => {
+  const { status, stdout } = call("check", counter("goal", { more: `${goal} bounds: ["most"],` }), "--set", "most=1");
   expect([status, stdout]).toEqual([0, expect.stringMatching(/Not checked: +Two\nevery invariant holds[^\n]*\n$/)]);
+});
+
+it("fails a goal that is unreachable under other settings, in a search that is no narrower", () => {
+  const { status, stdout } = call("check", counter("goal", { more: goal }), "--set", "most=1");
+  expect([status, stdout]).toEqual([1, expect.stringMatching(/^(?![^]*Not checked)[^]*too careful: .*“Two”\n$/)]);
+});
+
+it("passes a simulation that is about its liveness goal, without saying that an invariant holds", () => {
+  const more = `eventually: { two: { title: "Two", holds: ([a]) => a.n === 2 } },`;
+  const { status, stdout } = call("check", counter("live", { more, invariant: "exercised: () => false" }));
+  expect([status, stdout]).toEqual([0, expect.stringContaining("no invariant was checked")]);
 });

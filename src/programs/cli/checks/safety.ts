@@ -3,13 +3,13 @@ import { runToEnd } from "#base/generators";
 import type { SearchBounds } from "#simulator/checker/search/bounds";
 import { anyProperty } from "#simulator/checker/search/exploration";
 import { formatPathLength } from "#simulator/checker/search/replay-path";
-import { deepEqual } from "#simulator/kernel/canonical";
 import type { RunSetup } from "#simulator/kernel/model";
 import { phraseToText } from "#simulator/kernel/phrase";
 import type { Recording } from "#simulator/kernel/recording";
 import { modelCheckingSetup, runFromPath, type SafetyResult } from "#simulator/lab-kit/checks/ablation";
 import type { CheckPlan } from "#simulator/lab-kit/checks/check-plan";
 import { explainViolation } from "#simulator/lab-kit/story/explain-violation";
+import { faultParameters } from "#simulator/lab-kit/fault-parameters";
 import type { Lab, ProtocolRule, Scenario } from "#simulator/lab-kit/lab";
 import { gradeExercise, describeGrade } from "#simulator/lab-kit/checks/grade";
 import { confirmPass } from "#simulator/lab-kit/checks/confirm-pass";
@@ -70,9 +70,7 @@ export async function reportSafety(
     counterexamples.push({ property, path, setup, run, title, caption });
   }
   const graded = isUserLab(lab) ? gradeExercise(lab, setup, result) : undefined;
-  // The author promises the goals only in the smallest configuration. Any other may exclude what a goal needs.
-  const isOwnSetup = deepEqual(setup, modelCheckingSetup(lab));
-  const grade = graded?.kind === "too careful" && !isOwnSetup ? undefined : graded;
+  const grade = graded?.kind === "too careful" && isNarrowed(lab, setup) ? undefined : graded;
   // A goal that gets a verdict has been checked.
   const unexercised = searched.unexercised.filter(
     ({ property }) => grade?.kind !== "too careful" || property !== grade.property.id,
@@ -95,6 +93,8 @@ export async function reportSafety(
     .properties.filter(({ id, kind }) => kind === "always" && id !== noErrorsPropertyId);
   const unchecked = invariants.filter(({ id }) => unexercised.some(({ property }) => property === id));
   const isVacuous = isUserLab(lab) && unchecked.length > 0 && unchecked.length === invariants.length;
+  // A simulation may be about its liveness goals, and exercise its invariants only under other settings.
+  const isConclusive = complete && (!isVacuous || Boolean(lab.liveness));
   const pass = `every ${unchecked.length > 0 ? "other " : ""}invariant holds in every state of this configuration`;
   const conclusion = isVacuous ? nothingChecked : complete ? pass : "no violation so far";
   if (counterexamples.length + undecided.length === 0) lines.push(conclusion);
@@ -106,7 +106,7 @@ export async function reportSafety(
     length: path.length,
   }));
   return {
-    code: counterexamples.length > 0 || grade?.kind === "too careful" ? 1 : complete && !isVacuous ? 0 : 2,
+    code: counterexamples.length > 0 || grade?.kind === "too careful" ? 1 : isConclusive ? 0 : 2,
     json: {
       setup,
       states,
@@ -120,6 +120,13 @@ export async function reportSafety(
     },
     ...(counterexamples[0] && { example: counterexamples[0] }),
   };
+}
+
+/** Returns whether a fault budget or a bound is below the author's, which may exclude the runs that reach a goal. */
+function isNarrowed(lab: Lab, { parameters }: RunSetup): boolean {
+  const own = modelCheckingSetup(lab).parameters;
+  const limits = [...Object.values(faultParameters).map(([id]) => id), ...(lab.bounds ?? [])];
+  return limits.some((id) => Number(parameters[id]) < Number(own[id]));
 }
 
 /** Continues a counterexample that no client has noticed. Returns nothing unless a client then gets a wrong answer. */

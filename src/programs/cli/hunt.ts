@@ -22,6 +22,7 @@ import {
 } from "#simulator/lab-kit/checks/sharded-random-search";
 import { simplifyFinding } from "#simulator/lab-kit/checks/simplify-finding";
 import type { PathFinding } from "#simulator/lab-kit/checks/survey/findings";
+import { assertCheckable } from "#simulator/lab-kit/checks/user-code-findings";
 import { openScenario, validateSetup, setupFor, withParameters } from "#simulator/lab-kit/settings";
 import { requireProtocolLab, parseCommandArguments, resolveScenario, UsageError } from "./arguments";
 import type { OptionValues } from "./options";
@@ -75,6 +76,7 @@ async function runHunt(values: OptionValues, positionals: readonly string[]): Pr
     progress.update(() => `${runs.toLocaleString("en")} runs`),
   );
   progress.end();
+  assertCheckable(lab);
   return part;
 }
 

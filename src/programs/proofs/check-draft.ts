@@ -57,7 +57,7 @@ function* checkLoaded(lab: UserLab, scenes: readonly Scene[]): Generator<Drafted
   const { findings: searched, counterexamples, isSafe, ...facts } = yield* searchDraft(lab);
   const inRuns = yield* checkRuns(lab, counterexamples, searched.length === 0);
   const findings = [...searched, ...missingSwitches(lab, scenes), ...inRuns];
-  const hadThrown = lab.thrown() !== undefined;
+  const hadThrown = (lab.thrown() ?? lab.defect()) !== undefined;
   const narrated: NarratedScene[] = [];
   for (const [at, scene] of scenes.entries()) {
     yield { stage: "pictures", states: 0 };
@@ -65,7 +65,7 @@ function* checkLoaded(lab: UserLab, scenes: readonly Scene[]): Generator<Drafted
     findings.push(...own.map((finding) => ({ ...finding, scene: at })));
     narrated.push(narration);
   }
-  const thrown = lab.thrown();
+  const thrown = lab.thrown() ?? lab.defect();
   if (thrown && !hadThrown) findings.push({ message: `In a remark's run, the code throws: ${describeError(thrown)}` });
   if (scenarioHashes(lab) !== runsAtFirst)
     findings.push({ message: "The simulation behaves differently each time. Keep no variable outside the nodes." });

@@ -40,8 +40,8 @@ export interface UserLab extends Lab {
   /** Returns the number of exceptions that they have thrown so far. */
   thrownCount(): number;
   /**
-   * Returns the error with which the simulation was stopped for good, because it hung, ran out of memory, kept
-   * state outside its nodes or has an invariant that judges nothing. Its later results are meaningless.
+   * Returns the error with which the simulation was stopped for good, because it hung, ran out of memory or
+   * has an invariant that judges nothing. Its later results are meaningless.
    */
   halted(): SourceError | undefined;
   /** Returns the first mistake so far that rules out a check, although the simulation can still be played. */

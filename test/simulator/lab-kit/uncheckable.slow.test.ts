@@ -47,7 +47,7 @@ const unless = (isTaken: string, claim: string): string =>
 const onlyA = "return here.self === 'A' ? { ...state, locked: true } : { ...state, count: 1 };";
 const board = "draw.board(draw.server('A'), { description: 'A' })";
 
-const [changes, mutated] = ["changes while the simulation runs", "must not be mutated"];
+const [changes, mutated, earlier] = ["changes while the simulation runs", "must not be mutated", "an earlier call"];
 // prettier-ignore
 const mistakes: readonly (readonly [name: string, parts: Parts, line: number, reason: string])[] = [
   ["filter for every", { holds: "(all) => all.filter((each) => !each.locked)" }, 9, "true or false, but returned an array"],
@@ -79,6 +79,8 @@ const mistakes: readonly (readonly [name: string, parts: Parts, line: number, re
   ["a sum with a missing field", { take: "return { ...state, count: state.votes[0] + 1 };" }, 7, "“count” NaN"],
   ["a handler without a return", { take: "const next = { ...state, locked: true };" }, 6, "No node's state changes"],
   ["a handler that returns a boolean", { take: "return true;" }, 7, "must return the node's state"],
+  ["a timer without a handler", { take: "here.setTimer('enter', 9); return { ...state, count: 1 };" }, 7, "no “onTimer”"],
+  ["a history variable without a return", { take: onlyA, more: "historyVariables: { votes: (past) => { [...past]; } }," }, 11, "returned nothing"],
   ["a block for an object", { init: "() => { locked: false }" }, 5, "braces are a block"],
   ["requests that throw later", { take: onlyA, requests: "(state) => state.count ? state.votes[0].list : [{ type: 'take' }]" }, 6, "requests: "],
   ["a module variable", { top: "let holder = null;", take: unless("holder", "holder = here.self") }, 2, `“holder” ${changes}`],
@@ -93,8 +95,12 @@ const mistakes: readonly (readonly [name: string, parts: Parts, line: number, re
   ["a global regular expression", { top: "const name = /[A-C]/g;", take: unless("!name.test(here.self)", "") }, 2, changes],
   ["a variable for each run", { top: "const ids = oncePerRun(() => { let id = 0; return () => id++; });", take: unless("ids(here)()", "") }, 2, changes],
   ["a module object", { top: "const shared = { inner: {} };", take: unless("shared.inner.by", "shared.inner.by = 1") }, 7, mutated],
-  ["a module Set", { top: "const taken = new Set();", take: unless("taken.size", "taken.add(1)") }, 7, mutated],
-  ["a Map in a closure", { top: "function make() { const by = new Map(); return () => by; } const map = make();", take: unless("map().has(1)", "map().set(1, 1)") }, 7, mutated],
+  ["a module Set", { top: "const taken = new Set();", take: unless("taken.size", "taken.add(1)") }, 2, changes],
+  ["a Map in a closure", { top: "function make() { const by = new Map(); return () => by; } const map = make();", take: unless("map().has(1)", "map().set(1, 1)") }, 7, earlier],
+  ["a module variable with an object", { top: "let holder;", take: unless("holder", "holder = { id: here.self }") }, 7, earlier],
+  ["a module Map that decides a message", { top: "const by = new Map();", take: `if (by.size) here.setTimer('again', 1); by.set(1, 1); ${onlyA}`, more: "onTimer() {}," }, 7, earlier],
+  ["a module Map that an invariant reads", { top: "const by = new Map();", take: "by.set(here.self, 1); return { ...state, locked: true };", holds: "() => by.size <= 1" }, 9, earlier],
+  ["a Map with entries", { top: "const by = new Map([[1, 0]]);", take: unless("by.get(1)", "by.set(1, 1)") }, 7, mutated],
   ["a static field", { top: "class Lock { static by; }", take: unless("Lock.by", "Lock.by = 1") }, 7, mutated],
   ["a generator", { top: "const ids = (function* () { for (let id = 0; ; ) yield id++; })();", take: unless("ids.next().value", "") }, 7, mutated],
   ["an object for each run", { top: "const shared = oncePerRun(() => []);", take: unless("shared(here).length", "shared(here).push(1)") }, 7, mutated],
@@ -139,6 +145,26 @@ describe.each([
     expect([smallest.complete, smallest.states, smallest.violations, finding]).toEqual([true, 8, [], undefined]);
   });
 
+  it("may keep its own caches, which change no result", async () => {
+    const top = `const ranks = new Map(), others = new WeakMap(), perRun = oncePerRun(() => new Map()); let latest;
+      const cached = (cache, key, compute) => cache.get(key) ?? cache.set(key, compute()).get(key);
+      const holders = (all) => (latest?.all === all ? latest : (latest = { all, of: all.filter((each) => each.locked) })).of;`;
+    const take = `const rank = cached(ranks, here.self, () => here.nodes.indexOf(here.self));
+      const count = cached(others, here.peers, () => here.peers.length) + cached(perRun(here), 0, () => 1);
+      return { ...state, count: here.choose([count, 9]), locked: rank === 0 };`;
+    const { smallest, finding } = check(await load(lock({ top, take, holds: "(all) => holders(all).length <= 1" })));
+    expect([smallest.complete, smallest.states, smallest.violations, finding]).toEqual([true, 27, [], undefined]);
+  });
+
+  it.each([
+    ["let seen = false;", "seen = true;"],
+    ["const seen = {};", "seen[here.self] ??= 1;"],
+  ])("still plays, although `%s` rules out a check", async (top, change) => {
+    const lab = await load(lock({ top, take: change + onlyA }));
+    expect(smokeTest(lab)).toMatchObject({ place: { line: 2 }, reason: expect.stringContaining(changes) });
+    expect([lab.halted(), lab.thrown()]).toEqual([undefined, undefined]);
+  });
+
   it.each([
     ["const next = { ...state, inner: {} }; next.inner.back = next; return next;", "onRequest: “inner.back” refers to"],
     ["throw { code: 'STALE' };", 'onRequest: It threw {"code":"STALE"}'],
@@ -152,6 +178,11 @@ describe.each([
 
 it("refuses state in the definition itself, which only code that runs directly can reach", () => {
   expect(() => check(labFrom(lock({ take: unless("this.by", "this.by = 1") })))).toThrow(mutated);
+});
+
+it("refuses state on a built-in object, if a scenario shows it", async () => {
+  const lab = await sandboxedLabFrom(lock({ take: unless("JSON.by", "JSON.by = 1") }));
+  expect(() => smokeTest(lab)).toThrow("“One” is not deterministic");
 });
 
 it("names the handler, the field and the limit of a state that is too large for the sandbox", async () => {

@@ -82,7 +82,7 @@ const extraRuns = 16;
 /** Runs a safety check. */
 export function* searchSafety(lab: Lab, request: SafetyRequest): Generator<SearchProgress, SafetyResult, void> {
   assertCheckable(lab);
-  const result = yield* searchUnrefined(lab, request);
+  const result = yield* mapProgress(searchUnrefined(lab, request), (progress) => (assertCheckable(lab), progress));
   assertCheckable(lab);
   return yield* refineResult(lab, request, result);
 }

@@ -22,9 +22,8 @@ export function smokeTest(lab: UserLab, onScenario: () => void = () => {}): Sour
     if (traceHash(run) !== traceHash(playScenario(lab, scenario)))
       throw (
         lab.halted() ??
-        new SourceError(
-          `“${scenario.title}” is not deterministic. Keep all state in the nodes, not in module-level variables.`,
-        )
+        lab.defect() ??
+        new SourceError(`“${scenario.title}” is not deterministic. Keep all state in the nodes.`)
       );
     const setup = setupFor(lab, scenario);
     for (const [cursor, world] of run.worlds.entries()) {

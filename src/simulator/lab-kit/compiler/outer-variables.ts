@@ -41,7 +41,7 @@ export function variableRegistrations(source: TokenizedSource, file: number): re
   const uses = new Map<string, number[]>();
   for (const [index, token] of tokens.entries()) if (token.role === "use") addToGroup(uses, token.text, index);
   const registration = (name: string, { start }: Token, isReassigned: boolean, value = name): string =>
-    `$outer.add(["${name}", ${file}, ${lineAt(text, start)}], ${isReassigned}, () => ${value})`;
+    `$outer.add(["${name}", ${file}, ${lineAt(text, start)}], () => ${value}${isReassigned ? `, ($new) => ${value} = $new` : ""})`;
 
   const byScope = new Map<Scope | undefined, string[]>();
   for (const [index, token] of tokens.entries()) {

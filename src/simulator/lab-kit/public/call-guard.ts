@@ -2,6 +2,7 @@
 // position in the source, and returned data is frozen because the engine keeps it.
 import { SourceError, type SourceFile, type SourcePosition } from "../source-error";
 import type { Sandbox } from "../user-lab";
+import type { HideCaches } from "./caches";
 import { countIterations, describeThrown } from "./globals";
 import { mutationAdvice, type NameSite, type OuterState } from "./outer-state";
 import { freezePlainData } from "./plain-data";
@@ -87,6 +88,8 @@ export class UserCodeGuard implements CallGuard {
   #lastEnd = 0;
   /** The path of the handler or property that is running. */
   #running: string | undefined;
+  /** Undefined until the simulation uses a cache of its own. */
+  #hideCaches: HideCaches | undefined;
 
   /** Once this is set, nothing more is run. */
   halted: SourceError | undefined;
@@ -113,6 +116,10 @@ export class UserCodeGuard implements CallGuard {
     return this.#sandbox !== undefined;
   }
 
+  get hasUsedCaches(): boolean {
+    return this.#hideCaches !== undefined;
+  }
+
   warn(message: string): void {
     this.warning ??= message;
   }
@@ -130,8 +137,7 @@ export class UserCodeGuard implements CallGuard {
     this.#depth++;
     try {
       const result = call();
-      const changed = this.outer?.findChange();
-      if (changed) this.reportChange(changed);
+      this.#inspectOuterState();
       this.#throwIfHalted();
       return result;
     } catch (error) {
@@ -156,12 +162,31 @@ export class UserCodeGuard implements CallGuard {
     const enclosing = this.#running;
     this.#running = name;
     try {
+      // An earlier function in this call from the engine may have filled a variable.
+      this.#inspectOuterState();
       return call();
     } catch (error) {
       const located = this.#locate(error);
       throw located.reason.endsWith(mutationAdvice) ? this.reject(located) : located;
     } finally {
       this.#running = enclosing;
+    }
+  }
+
+  /** Returns whether a test passes while the simulation's caches are empty. */
+  passesWithoutCaches(test: () => boolean): boolean {
+    const hide = this.#hideCaches;
+    const counts = [this.#rounds, this.#calls] as const;
+    [this.#rounds, this.#calls] = [0, 0];
+    hide?.(true);
+    try {
+      return test();
+    } catch {
+      this.#throwIfHalted();
+      return false;
+    } finally {
+      hide?.(false);
+      [this.#rounds, this.#calls] = counts;
     }
   }
 
@@ -211,9 +236,14 @@ export class UserCodeGuard implements CallGuard {
     this.reject(this.errorIn(name, reason, this.#positionAt(file, line)), name);
   };
 
+  readonly reportCache = (hide: HideCaches): void => {
+    this.#hideCaches = hide;
+  };
+
   readonly reportChange = ([variable, file, line]: NameSite): void => {
+    if (this.defect) return;
     const reason = `“${variable}” changes while the simulation runs, which the checker cannot follow. Keep all state in the nodes, or use “memoize” for a cache.`;
-    this.#halt(new SourceError(reason, this.#positionAt(file, line)), false);
+    this.reject(new SourceError(reason, this.#positionAt(file, line)));
   };
 
   attempt<T>(call: () => T, otherwise: (error: SourceError) => T): T {
@@ -248,6 +278,11 @@ export class UserCodeGuard implements CallGuard {
       );
     if (this.#calls % 1024 === 0) this.#checkDeadline();
   };
+
+  #inspectOuterState(): void {
+    const changed = this.outer?.findChange();
+    if (changed) this.reportChange(changed);
+  }
 
   #halt(error: SourceError, hasHung: boolean): void {
     if (this.halted) return;

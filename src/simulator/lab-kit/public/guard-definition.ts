@@ -5,6 +5,7 @@ import { deepEqual } from "#simulator/kernel/canonical";
 import type { UserCodeObservations } from "../user-lab";
 import type { AnyDefinition } from "./any-types";
 import type { UserCodeGuard } from "./call-guard";
+import { HandlerContext } from "./handler-context";
 
 type Callable = (...args: unknown[]) => unknown;
 type Wrapper = (name: string, call: Callable) => Callable;
@@ -38,6 +39,21 @@ function isNearMiss(one: string, other: string): boolean {
   return a.length > 2 && (hasSameRest(1, 1) || hasSameRest(1, 0) || hasSameRest(0, 1) || isTransposed);
 }
 
+const contextIn = (args: readonly unknown[]): HandlerContext | undefined =>
+  args.find((arg) => arg instanceof HandlerContext);
+
+/** Use this before a call. It returns a test for whether repeating the call gives the same result and effects. */
+function repetitionOf(call: Callable, args: readonly unknown[]): (result: unknown) => boolean {
+  const here = contextIn(args);
+  const replay = here && HandlerContext.replayOf(here);
+  return (result) =>
+    deepEqual(call(...args.map((arg) => (arg === here ? replay : arg))), result) &&
+    JSON.stringify(replay?.effects) === JSON.stringify(here?.effects);
+}
+
+const dependsOnEarlierCall =
+  "Its result depends on what an earlier call left in a Map or variable outside the nodes, which the checker cannot follow. Keep all state in the nodes.";
+
 /** `unreadFields` are the keys that the simulation's source writes but never reads. */
 export function guardDefinition(
   definition: AnyDefinition,
@@ -48,7 +64,14 @@ export function guardDefinition(
   const named: Wrapper =
     (name, call) =>
     (...args) =>
-      calls.runAs(name, () => call(...args));
+      calls.runAs(name, () => {
+        // If the caches were unused until now, this call has found them empty.
+        const isRepeated = calls.hasUsedCaches ? repetitionOf(call, args) : undefined;
+        const result = call(...args);
+        if (isRepeated && !calls.passesWithoutCaches(() => isRepeated(result)))
+          calls.reject(calls.errorIn(name, dependsOnEarlierCall));
+        return result;
+      });
   const asState = (name: string, state: unknown): Readonly<Record<string, unknown>> => {
     if (isObject(state)) return state;
     throw calls.reject(calls.errorIn(name, `It must return the node's state, but returned ${describeValue(state)}.`));
@@ -61,7 +84,9 @@ export function guardDefinition(
     (name, call) =>
     (...args) => {
       const before = args[0] as object;
-      const result = calls.runAs(name, () => call(...args));
+      const result = named(name, call)(...args);
+      if (!definition.onTimer && contextIn(args)?.effects.some(({ type }) => type === "setTimer"))
+        calls.reject(calls.errorIn(name, "It sets a timer, but there is no “onTimer” to handle it."));
       if (result === undefined || result === null || result === before) return result;
       // This finds a state that contains itself, before anything compares it.
       const after = calls.freezeAs(name, asState(name, result));
@@ -78,9 +103,17 @@ export function guardDefinition(
     (name, call) =>
     (...args) => {
       observations.evaluated?.add(name);
-      const result = calls.runAs(name, () => call(...args));
+      const result = named(name, call)(...args);
       if (typeof result === "boolean") return result;
       calls.reject(calls.errorIn(name, `It must return true or false, but returned ${describeValue(result)}.`), name);
+      return result;
+    };
+  const historyVariable: Wrapper =
+    (name, call) =>
+    (past, ...args) => {
+      const result = named(name, call)(past, ...args);
+      if (result === undefined && past !== undefined)
+        calls.reject(calls.errorIn(name, "It must return the variable's next value, but returned nothing."));
       return result;
     };
   // The engine shares its list of events, so the author's function gets a copy that it may sort.
@@ -113,6 +146,6 @@ export function guardDefinition(
     invariants: properties("invariants", invariants),
     ...(reachable && { reachable: properties("reachable", reachable) }),
     ...(eventually && { eventually: properties("eventually", eventually) }),
-    ...(historyVariables && { historyVariables: wrapAll(historyVariables, "historyVariables.", named) }),
+    ...(historyVariables && { historyVariables: wrapAll(historyVariables, "historyVariables.", historyVariable) }),
   };
 }

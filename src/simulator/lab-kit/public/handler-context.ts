@@ -30,6 +30,8 @@ export class HandlerContext implements Context<AnyTypes> {
   readonly rules: Readonly<Record<string, boolean>>;
   readonly #node: AnyNodeContext;
   readonly #scope: HandlerScope;
+  /** The index of each option that `choose` has returned. */
+  readonly #choices: number[] = [];
 
   constructor(node: AnyNodeContext, scope: HandlerScope) {
     this.self = node.self;
@@ -41,6 +43,15 @@ export class HandlerContext implements Context<AnyTypes> {
     this.#scope = scope;
   }
 
+  /** Returns a copy of `here` as it is now, in which a handler will repeat the choices that it next makes in `here`. */
+  static replayOf(here: HandlerContext): HandlerContext {
+    let next = here.#choices.length;
+    const pick = <C>(from: readonly C[]): C => from[here.#choices[next++] ?? 0] as C;
+    const replay = new HandlerContext({ ...here.#node, pick }, here.#scope);
+    replay.effects.push(...here.effects);
+    return replay;
+  }
+
   get now(): number {
     this.#scope.observations.readClock = true;
     return this.#node.now;
@@ -48,7 +59,9 @@ export class HandlerContext implements Context<AnyTypes> {
 
   choose<C>(from: readonly C[], weights?: readonly number[]): C {
     if (from.length === 0) throw new Error("here.choose was given nothing to choose from.");
-    return this.#node.pick(from, weights);
+    const chosen = this.#node.pick(from, weights);
+    this.#choices.push(from.indexOf(chosen));
+    return chosen;
   }
 
   send(to: NodeId, message: AnyMessage): void {

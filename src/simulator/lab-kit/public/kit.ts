@@ -1,6 +1,7 @@
 // Runs a user's compiled file, supplying the module that it imports as "./lab-kit".
 import { setupFor, validateSetup } from "../settings";
 import type { AnyDefinition } from "./any-types";
+import type { HideCaches } from "./caches";
 import { UserCodeGuard, type Watchdog } from "./call-guard";
 import { validateDefinition } from "./validate-definition";
 import type * as Contract from "../contract/contract";
@@ -27,6 +28,7 @@ export interface ScriptScope extends ScriptGuards {
 interface HostScope extends ScriptScope {
   readonly define: (definition: AnyDefinition, sites: FunctionSites) => Contract.Simulation;
   readonly reportAbsent: ReportAbsent;
+  readonly reportCache: (hide: HideCaches) => void;
   readonly reportChange: (site: NameSite) => void;
 }
 
@@ -82,13 +84,14 @@ export function loadUserLab(id: string, script: CompiledScript, watch?: Watchdog
         calls.sites = sites;
         return protocol(definition, source);
       };
-      const { reportAbsent, reportChange } = calls;
-      const guards = scriptGuards(define as Parameters<typeof scriptGuards>[0], reportAbsent);
+      const { reportAbsent, reportCache, reportChange } = calls;
+      const guards = scriptGuards(define as Parameters<typeof scriptGuards>[0], reportAbsent, reportCache);
       calls.outer = guards.$outer;
       return {
         ...guards,
         define,
         reportAbsent,
+        reportCache,
         reportChange,
         $loop: calls.loop,
         $each: calls.each,

@@ -1,13 +1,17 @@
 // Keeps a simulation from storing state outside its nodes, where the checker could neither see nor restore it. Objects
-// that outlive a call are frozen, and variables are compared with their first values after each call.
+// that outlive a call are frozen, and variables are compared with their first values after each call. Possible
+// caches are the exception (`caches.ts`).
+import { isObject } from "#base/json";
+import type { Caches } from "./caches";
 
 /** A name, and where it is written: the index of a file in the compiled script, and a line. */
 export type NameSite = readonly [name: string, file: number, line: number];
 
 interface Variable {
   readonly site: NameSite;
-  readonly isReassigned: boolean;
   readonly read: () => unknown;
+  /** Undefined if no function assigns to the variable. */
+  readonly write: ((value: unknown) => void) | undefined;
 }
 
 interface Watch {
@@ -37,10 +41,15 @@ export class OuterState {
   #watches: readonly Watch[] = [];
   #laterWatches: readonly Watch[] = [];
   #functionsSealed = 0;
+  readonly #caches: Caches;
+
+  constructor(caches: Caches) {
+    this.#caches = caches;
+  }
 
   /** The compiler inserts a call for each variable that a closure captures (`compiler/outer-variables.ts`). */
-  add(site: NameSite, isReassigned: boolean, read: () => unknown): void {
-    this.#variables.push({ site, isReassigned, read });
+  add(site: NameSite, read: Variable["read"], write?: Variable["write"]): void {
+    this.#variables.push({ site, read, write });
   }
 
   /** Leaves one of the engine's own objects alone. */
@@ -51,7 +60,7 @@ export class OuterState {
   /** Runs the simulation's files, and seals everything that they leave behind. */
   load<T>(run: () => T): T {
     const [result, variables] = this.#record(run);
-    this.#watches = this.#sealVariables(variables);
+    this.#watches = this.#sealVariables(variables, this.#caches);
     this.#seal(result);
     return result;
   }
@@ -85,9 +94,10 @@ export class OuterState {
     }
   }
 
-  #sealVariables(variables: readonly Variable[]): readonly Watch[] {
+  /** Variables that are still empty are added to `caches`, if it is given. */
+  #sealVariables(variables: readonly Variable[], caches?: Caches): readonly Watch[] {
     const watches: Watch[] = [];
-    for (const { site, isReassigned, read } of variables) {
+    for (const { site, read, write } of variables) {
       let first: unknown;
       try {
         first = read();
@@ -95,8 +105,12 @@ export class OuterState {
         // Its function returned before the declaration.
         continue;
       }
-      if (isReassigned) watches.push({ site, hasChanged: () => !Object.is(read(), first) });
-      this.#seal(first, (hasChanged) => watches.push({ site, hasChanged }));
+      const isEmpty = first === undefined || first === null;
+      if (write && isEmpty && caches) watches.push({ site, hasChanged: caches.addVariable(read, write) });
+      else if (write) watches.push({ site, hasChanged: () => !Object.is(read(), first) });
+      // Filling an empty collection rules out a check, but freezing it would also keep the simulation from playing.
+      if (caches && isEmptyCollection(first)) watches.push({ site, hasChanged: () => !isEmptyCollection(first) });
+      else this.#seal(first, (hasChanged) => watches.push({ site, hasChanged }));
     }
     return watches;
   }
@@ -115,6 +129,9 @@ export class OuterState {
         watch?.(() => object.lastIndex !== lastIndex);
       } else if (ArrayBuffer.isView(object)) {
         if (watch && "length" in object) watch(elementWatch(object as Uint8Array));
+      } else if (object instanceof WeakMap || (object instanceof Map && object.size === 0)) {
+        this.#caches.addMap(object);
+        Object.freeze(object);
       } else if (isOwnObject(object, kind)) {
         if (kind === "Function" || (kind === "Object" && object.constructor !== Object)) this.#functionsSealed++;
         if (object instanceof Map || object instanceof Set) for (const entry of object) pending.push(entry);
@@ -126,11 +143,17 @@ export class OuterState {
   }
 }
 
+function isEmptyCollection(value: unknown): boolean {
+  if (value instanceof Set) return value.size === 0;
+  if (Array.isArray(value)) return value.length === 0;
+  return isObject(value) && value.constructor === Object && Reflect.ownKeys(value).length === 0;
+}
+
 /** Excludes the platform's functions and namespaces, and `here` and the views, which belong to the engine. */
 function isOwnObject(object: object, kind: string): boolean {
   if (kind === "Function") return !Function.prototype.toString.call(object).includes("[native code]");
   if (kind === "Object") return object !== Object.prototype && !("isLendable" in Object(object.constructor));
-  return /^(?:Array|Date|(?:Weak)?(?:Map|Set)|Generator|.*Iterator.*)$/.test(kind) && object !== Array.prototype;
+  return /^(?:Array|Date|Map|(?:Weak)?Set|Generator|.*Iterator.*)$/.test(kind) && object !== Array.prototype;
 }
 
 function disableMutators(object: object): void {

@@ -1,6 +1,7 @@
 // The checks that run beside a user's code, directly or inside the sandbox.
 import { isObject } from "#base/json";
 import type * as Contract from "../contract/contract";
+import { Caches, type HideCaches } from "./caches";
 import * as functions from "./kit-functions";
 import { type NameSite, OuterState } from "./outer-state";
 
@@ -25,15 +26,16 @@ export interface ScriptGuards {
 export function scriptGuards(
   define: Define,
   reportAbsent: ReportAbsent,
+  reportCache: (hide: HideCaches) => void,
   cue: typeof Contract.cue = functions.cue,
 ): ScriptGuards {
-  const outer = new OuterState();
+  const outer = new OuterState(new Caches(reportCache));
   const sealing =
     <A extends readonly unknown[], V>(compute: (...args: A) => V) =>
     (...args: A): V =>
       outer.keep(() => compute(...args));
   const protocol = (definition: Parameters<Define>[0]): Contract.Simulation => {
-    outer.add(["protocol", 0, 1], false, () => definition);
+    outer.add(["protocol", 0, 1], () => definition);
     const simulation = define(definition, Object.fromEntries(functionSites(definition, [])));
     outer.exempt(simulation);
     return simulation;

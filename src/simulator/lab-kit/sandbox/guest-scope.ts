@@ -33,7 +33,7 @@ export function scopeWith(host: HostServices): ScriptScope {
     if (!reported.has(site[0])) host.reportAbsent(site);
     reported.add(site[0]);
   };
-  const guards = scriptGuards(host.protocol, reportAbsent, host.cue);
+  const guards = scriptGuards(host.protocol, reportAbsent, host.reportCache, host.cue);
   reportOuterChange = () => {
     const site = guards.$outer.findChange();
     if (site) host.reportChange(site);

@@ -39,7 +39,7 @@ export async function createSandboxedScript(image: MachineImage, code: string): 
     const servicesFor = (...args: Parameters<ScopeFor>): HostServices => {
       if (hasStarted) throw new Error("The simulation asked for something that it was not given.");
       hasStarted = true;
-      const { kit, define, reportAbsent, reportChange, $loop, $call } = scopeFor(...args);
+      const { kit, define, reportAbsent, reportCache, reportChange, $loop, $call } = scopeFor(...args);
       const protocol: HostServices["protocol"] = (definition, sites) => {
         const lab = define(definition as Parameters<typeof define>[0], sites);
         return { title: lab.title, index: labs.push(lab) - 1 };
@@ -47,6 +47,7 @@ export async function createSandboxedScript(image: MachineImage, code: string): 
       return {
         protocol,
         reportAbsent,
+        reportCache,
         reportChange,
         cue: kit.cue,
         countRounds: $loop,

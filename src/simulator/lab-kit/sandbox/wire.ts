@@ -1,5 +1,6 @@
 // What crosses the sandbox's boundary: JSON text, and nothing else. The *host* is our program; the *guest* is QuickJS.
 import type * as Contract from "../contract/contract";
+import type { HideCaches } from "../public/caches";
 import type { NameSite } from "../public/outer-state";
 import type { FunctionSites, ReportAbsent } from "../public/script-guards";
 
@@ -13,6 +14,8 @@ export interface HostServices {
     sites: FunctionSites,
   ) => Contract.Simulation & { index: number };
   readonly reportAbsent: ReportAbsent;
+  /** Called when the simulation first uses a cache of its own. */
+  readonly reportCache: (hide: HideCaches) => void;
   /** Receives a variable outside the nodes that has changed. */
   readonly reportChange: (site: NameSite) => void;
   /** A cue is tried on every possible action, so it runs in the host. */

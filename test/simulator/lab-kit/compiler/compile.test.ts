@@ -21,7 +21,7 @@ function told(text: string, at: string): string {
 
 const nothing = (): true => true;
 const surround = () => ({
-  ...scriptGuards(() => ({ title: "" }), nothing),
+  ...scriptGuards(() => ({ title: "" }), nothing, nothing),
   $loop: nothing,
   $call: nothing,
   $each: (_: number, list: unknown) => list,

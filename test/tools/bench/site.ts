@@ -27,6 +27,7 @@ execFileSync(process.execPath, [join(projectRoot, "dist/cli.js"), "site", projec
   // The output quotes all the text that becomes public, which is more than a pipe's buffer holds.
   stdio: ["ignore", "ignore", "pipe"],
   encoding: "utf8",
+  env: { ...process.env, IDSRG_PERSONAL_FOLDER: join(project.root, "personal") },
 });
 const seconds = (performance.now() - start) / 1000;
 rmSync(project.root, { recursive: true });

@@ -22,6 +22,8 @@ export const shared = {
     isolate: false,
     execArgv: NODE_FLAGS,
     maxWorkers: 2,
+    // Otherwise the terminal program would save versions of the tests' files in the developer's home folder.
+    env: { IDSRG_PERSONAL_FOLDER: join(tmpdir(), `idsrg-personal-${process.pid}`) },
   },
 } satisfies ViteUserConfig;
 
@@ -31,11 +33,8 @@ export const inNode = (include: string, ...exclude: readonly string[]) =>
     exclude: [...defaultExclude, "test/{pages,e2e,editor}/**", ...unselectedFolders(), ...exclude],
     expect: { requireAssertions: true },
     setupFiles: ["test/support/seed.ts", "test/support/isolate-mocks.ts"],
-    env: {
-      // Saves a third of each start of the terminal program.
-      NODE_COMPILE_CACHE: cachePath("compile-cache"),
-      IDSRG_PERSONAL_FOLDER: join(tmpdir(), `idsrg-personal-${process.pid}`),
-    },
+    // Saves a third of each start of the terminal program.
+    env: { NODE_COMPILE_CACHE: cachePath("compile-cache") },
     // Generous, so that only an unresolved promise reaches it and a busy machine does not.
     testTimeout: 300_000,
     hookTimeout: 300_000,

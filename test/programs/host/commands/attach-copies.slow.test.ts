@@ -17,6 +17,7 @@ vi.mock("#programs/site/publishing", () => ({
     warnings: [],
     seasons: [],
     unseen: [],
+    leaving: [],
     write,
   }),
   keepOutOfGit,

@@ -21,6 +21,7 @@ vi.mock("#programs/site/publishing", () => ({
     warnings: [],
     seasons: [],
     unseen: [{ place: "Spring", lines: ["Words."] }],
+    leaving: [],
     async write({ isCancelled }: RenderProgress) {
       await Promise.resolve();
       if (isCancelled?.()) throw new Error("Publishing was cancelled.");

@@ -39,6 +39,7 @@ vi.mock("#programs/site/publishing", () => ({
     warnings: [],
     seasons: [],
     unseen: site.unseen,
+    leaving: [],
     write: async () => Object.assign(site, { out }).written.push(audience),
   }),
   objectionToPages: async () => undefined,

@@ -1,4 +1,4 @@
-// Looks after a season's members-only folder, which Git cannot. The editor loads this as a small bundle of its own.
+// Keeps a members-only folder ignored, and in step with its season. The editor loads this as a bundle of its own.
 import { existsSync } from "node:fs";
 import { join } from "node:path";
 import { isObject, parseJson } from "#base/json";
@@ -13,7 +13,7 @@ import { hasGone, indexFile, type VersionStores } from "./write/versions";
 import { editFiles, finishInterruptedChange } from "./write/write-files";
 
 export { prepareRepository } from "./write/ignore-rule";
-export { hasGone, keepVersions, restoreVersions, type VersionStores } from "./write/versions";
+export { hasGone, keepVersions, type Restoration, restoreVersions, type VersionStores } from "./write/versions";
 
 const storedNamesOf = (name: string): readonly string[] => [
   movedTextFileOf(name),
@@ -21,7 +21,7 @@ const storedNamesOf = (name: string): readonly string[] => [
   movedTextFileOf(minutesFileOf(name)),
 ];
 
-/** Renames what the folder holds of each session whose file has been renamed. The index knows sessions by their ids. */
+/** Renames the private files of each session whose own file has been renamed, recognising the session by its id. */
 async function followRenames(folder: string): Promise<void> {
   const read = (name: string): string | undefined => readTextSync(join(folder, name));
   const names = (await listFolder(folder)).filter((name) => /\.md$/i.test(name) && name !== "season.md");

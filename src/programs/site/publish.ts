@@ -8,6 +8,7 @@ import { checkOutputFolder, type SiteFiles, writeOutputFolder } from "./write/ou
 import { entriesOf, entryPath } from "./pages/guides";
 import { renderSite } from "./pages/render-site";
 import { DoubtError } from "./check/doubts";
+import { manifestEntries } from "./check/review";
 import { leavesFolder } from "./files";
 import { ignoreMembersOnly } from "./write/ignore-rule";
 import { recordIds } from "./write/record-ids";
@@ -31,7 +32,7 @@ export interface PreparedSite extends SiteReport {
   write(progress?: RenderProgress): Promise<string>;
 }
 
-/** Writes no text. Rejects with one "FILE:LINE: message" line for each error or doubt in the sources. */
+/** Writes only ignore rules. Rejects with one "FILE:LINE: message" line for each error or doubt in the sources. */
 export async function prepareSite(request: PublishRequest): Promise<PreparedSite> {
   const { out } = request;
   await checkOutputFolder(out);
@@ -51,10 +52,11 @@ export async function prepareSite(request: PublishRequest): Promise<PreparedSite
     seasons: sources.requested.map((each) => ({ ...each, publishedMinutes: site.minutes.get(each.folder) })),
     async write(progress = {}) {
       const files = await renderFiles(site, progress);
-      for (const season of own) recordIds(season);
-      const removed = await writeOutputFolder(out, files, site.texts);
+      const edited = own.flatMap(recordIds).length;
+      const removed = await writeOutputFolder(out, files, manifestEntries(site.texts, files));
       const stale = removed === 0 ? "" : ` and removed ${formatCount(removed, "stale file")}`;
-      return `Wrote ${files.size} files to ${out}${stale}.`;
+      const ids = edited === 0 ? "" : ` Added the missing ids and numbers to ${formatCount(edited, "season file")}.`;
+      return `Wrote ${files.size} files to ${out}${stale}.${ids}`;
     },
   };
 }

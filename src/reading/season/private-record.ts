@@ -1,33 +1,36 @@
-// A committed record of what a season's members-only folders hold, so that a clone which lacks them reaches the same
-// verdicts. It has no text: each line is a kind and a hash, too short to single out one guess among many.
+// A committed record of what a season keeps in members-only, so that a clone which lacks that folder holds back the
+// same things. Anyone may read it, so no entry derives from private words: even a short hash would confirm a guess.
 import { hashText } from "../hash";
 import { propertyIn } from "../markdown/front-matter";
 import { callService } from "../publishing/calls";
 import { anyUrl, withoutMaps } from "../publishing/location";
 
-/** A copy in members-only lists that folder's own entries, so that it withdraws none of another computer's. */
+/** A second copy, in members-only, lists this computer's entries. Only those are ever removed from the record. */
 export const recordFile = ".members-only.txt";
 
-const entry = (kind: "text" | "session" | "call", value: string): string => `${kind} ${hashText(value).slice(-5)}`;
+/** Identifies a public file that has private text, by its id if it has one, since that survives a rename. */
+export const textEntry = (name: string, text = ""): string => `text ${propertyIn(text, "id") || name}`;
 
-/** Stands for the text that has been moved out of a file. It uses the id, which survives a rename. */
-export const textEntry = (name: string, text = ""): string => entry("text", propertyIn(text, "id") || name);
-
-/** These stand for a private session. A schedule may renumber a session or move it, but seldom does both. */
+/** Identify a private session by its number and its date. A schedule may change either, but seldom both. */
 export const sessionEntries = (text: string): readonly string[] =>
-  [propertyIn(text, "id"), propertyIn(text, "meeting").slice(0, 10)]
+  [propertyIn(text, "number"), propertyIn(text, "meeting").slice(0, 10)]
     .filter(Boolean)
-    .map((value) => entry("session", value));
+    .map((value) => `session ${value}`);
 
-/** These stand for the links in a text. The common services need none, since any computer recognises their links. */
+/**
+ * Identify each link in a text by its server and the length of its path, which says nothing about the room. Links to
+ * the common services need no entry. A link without a path gets none, because its server is the secret.
+ */
 export const callEntries = (text: string): readonly string[] =>
-  (withoutMaps(text).match(anyUrl) ?? [])
-    .filter((url) => !callService.test(url))
-    .map((url) => entry("call", url.toLowerCase().replace(/^[\w+.-]+:\/\/|[/*_`]*(?:[?#].*)?$/g, "")));
+  (withoutMaps(text).match(anyUrl) ?? []).flatMap((url) => {
+    const [server, ...path] = url.replace(/^[\w+.-]+:\/\/(?:[^/]*@)?|[/*_`]*(?:[?#].*)?$/g, "").split("/");
+    if (callService.test(url) || path.length === 0) return [];
+    return `call ${hashText(`${server} ${path.join("/").length}`.toLowerCase())}`;
+  });
 
-export const parseRecord = (text = ""): ReadonlySet<string> => new Set(text.match(/^\w+ \w+(?=\r?$)/gm));
+export const parseRecord = (text = ""): ReadonlySet<string> => new Set(text.match(/^\w+ .+/gm));
 
 export const formatRecord = (entries: readonly string[]): string =>
   entries.length === 0
     ? ""
-    : `# Hashes of what members-only holds, so that no clone publishes it. Commit this file.\n${[...new Set(entries)].toSorted().join("\n")}\n`;
+    : `# Tells a clone what to hold back, although it lacks members-only. Commit this file.\n${[...new Set(entries)].toSorted().join("\n")}\n`;

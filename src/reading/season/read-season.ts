@@ -1,8 +1,10 @@
 // Reads a season's file and its sessions, sorts them by number, and checks the links between them.
 import { closestMatch } from "../closest-match";
+import { splitIntoLines } from "../markdown/block-model";
 import { type Problem, Problems, replacementFixes } from "../model/problem";
 import type { LabRegistry, ParsedSession, Season, Session } from "../model/session";
 import { isMembersOnly, movedTextFileOf } from "../publishing/audience";
+import { publicComment } from "../publishing/gate";
 import { isGuideFolder } from "../session/guide-folder";
 import { sessionFileLinkPattern } from "../session/parse-links";
 import { asPrivateSession } from "../session/parse-session";
@@ -100,7 +102,9 @@ function checkLinks(session: Session, season: Season, findSessionId: SessionIdLo
       continue;
     }
     const suggestion = closestMatch(id, linkTargetIds(kind, season));
-    problems.error(
+    // A link that was answered as public may lead to a private session, which a clone lacks.
+    const isAnswered = splitIntoLines(session.body)[range.line - session.bodyLine]?.includes(publicComment);
+    problems[isAnswered ? "warn" : "error"](
       range,
       kind === "session" && id.includes("/")
         ? `There is no built-in guide "${id}".`

@@ -5,9 +5,11 @@ import { describe, expect, it } from "vitest";
 import { withMembersOnly } from "#programs/cli/members-only";
 import { writeSeason } from "#programs/cli/write-season";
 import { readFolders } from "#programs/site/read/read-sources";
+import { keepOutOfGit } from "#programs/site/write/repository";
 import { importSource } from "#reading/importer/season/source";
 import { textsAfterMove } from "#reading/season/moved-text";
-import { season, session } from "./club-folder";
+import { callEntries } from "#reading/season/private-record";
+import { reading, season, session } from "./club-folder";
 import { movedSeason, organiserWith, secretsIn, textsUnder } from "./organiser";
 import { folderWith } from "./publishable";
 
@@ -35,6 +37,15 @@ describe("the ignore rules", () => {
     await tend(join(linked, "sessions/club"));
     write("../renamed/members-only/1-a.md", "SECRETtext");
     expect(git("-C", root, "status", "--porcelain")).toBe("");
+  });
+
+  it("are not written to a folder that a stray .git file names", async () => {
+    const root = folderWith({ ".git": "gitdir: elsewhere\n", "sessions/club/members-only/1-a.md": "Ours" });
+    await tend(join(root, "sessions/club"));
+    expect(["elsewhere", "sessions/club/members-only/.gitignore"].map((name) => existsSync(join(root, name)))).toEqual([
+      false,
+      true,
+    ]);
   });
 
   it("leave alone a project that lies in a folder of that name", async () => {
@@ -74,6 +85,27 @@ describe("a folder that has gone", () => {
     expect([existsSync(join(folder, "members-only/season.md")), git("status", "--porcelain")]).toEqual([false, ""]);
     expect(secretsIn(textsUnder(personal))).toContain("SECRETkeeper");
   });
+
+  it("does not replace a file that has been written again, and says where its earlier text is", async () => {
+    const { folder, read, run, write } = organiserWith({ ...plain, "members-only/minutes/1-a.md": "SECRETold" });
+    await tend(folder);
+    rmSync(join(folder, "members-only"), { recursive: true });
+    write("members-only/minutes/1-a.md", "New");
+    await tend(folder);
+    const [, versions = ""] = /earlier text is in (.*)\./.exec((await run("--restore")).text) ?? [];
+    expect([read("members-only/minutes/1-a.md"), secretsIn(textsUnder(versions))]).toEqual(["New", ["SECRETold"]]);
+  });
+
+  it("does not return in a new season that takes the place of a deleted one", async () => {
+    const { folder, root } = organiserWith({ ...plain, "members-only/minutes/1-a.md": "SECRETold" });
+    await tend(folder);
+    rmSync(folder, { recursive: true });
+    for (const sheet of ["Date,Paper\n2099-01-05,Leases\n", "Date,Paper\n2099-01-06,Leases\n"])
+      await withMembersOnly([folder], true, () =>
+        writeSeason(importSource(root, "a.csv", sheet), folder, []).then(() => 0),
+      );
+    expect(secretsIn(textsUnder(folder))).toEqual([]);
+  });
 });
 
 describe("a season that 0.14.0 moved", () => {
@@ -102,6 +134,17 @@ describe("a season that 0.14.0 moved", () => {
     await publish();
     edit("2-tides.md", "Tides turn.", "![Board](img/board.svg)");
     expect(secretsIn(await publish())).toEqual(["SECRETpicture"]);
+  });
+
+  it("keeps a picture back if public text links to another of the same name", async () => {
+    const { publish, edit, write, read } = organiserWith(movedSeason);
+    await publish();
+    edit("2-tides.md", "Tides turn.", "[Theirs](https://other.example/board.svg), unlike board.svg.");
+    await publish();
+    write("new/board.svg", "<svg></svg>");
+    edit("2-tides.md", "unlike board.svg", "![Ours](new/board.svg)");
+    await publish();
+    expect(read("img/board.svg")).toBe("");
   });
 
   it("follows sessions whose files swap their names", async () => {
@@ -171,6 +214,49 @@ it("leaves a draft in Git, and stops at a link to a page that has left it", asyn
   await expect(prepare()).rejects.toThrow("1-a.md:10");
 });
 
+it("leaves in Git a file that private text merely mentions", async () => {
+  const minutes = "## Minutes\n\nUpdate sheet.csv from [theirs](https://other.example/sheet.csv).\n";
+  const { publish, read } = organiserWith({ ...plain, "sheet.csv": "Rows", "members-only/minutes/1-a.md": minutes });
+  await publish();
+  expect(read("sheet.csv")).toBe("Rows");
+});
+
+it("reports private remarks that stay in Git", async () => {
+  const { prepare } = organiserWith({
+    ...plain,
+    "1-a.md": session(1, "Words.", reading("tides", "title: Tides, remarks: remarks/tides.md")),
+    "remarks/tides.md": "---\nprivate: true\n---\n",
+  });
+  expect(await keepOutOfGit((await prepare()).seasons)).toEqual([expect.stringMatching(/tides.md .* stays in Git/)]);
+});
+
+it("gives a clone the same site if a link to a private session was answered as public", async () => {
+  const owner = organiserWith({
+    ...plain,
+    "1-a.md": session(1, "See [the other](session:s2). <!-- public -->"),
+    "2-b.md": session(2, "Ours.", reading("waves")).replace("title:", "private: true\ntitle:"),
+  });
+  const site = await owner.publish();
+  owner.commit();
+  expect(await owner.clone().publish()).toEqual(site);
+});
+
+it("records nothing that confirms a guess at a call's room", () => {
+  const [entries, ...others] = ["calls.example/room/1234?pin=1", "ann:pw@calls.example/room/9876"].map((link) =>
+    callEntries(`https://${link}`),
+  );
+  expect([entries?.length, ...others, callEntries("https://our-room.calls.example/")]).toEqual([1, entries, []]);
+});
+
+it("quotes in the site's manifest only what the pages show, and only while they show it", async () => {
+  const text = "Boats [float](SECRETfile.pdf) &amp; don't sink.\n\nOars row.\n\n[unused]: https://SECRETlink.example";
+  const { publish, edit, root } = organiserWith({ ...plain, "1-a.md": session(1, text) });
+  const manifest = async () => (await publish(join(root, "site")))[".idsrg-site.json"];
+  expect(await manifest()).toMatch(/Boats float & don't sink[^]*Oars row/);
+  edit("1-a.md", "Oars row.", "");
+  expect(await manifest()).not.toMatch(/Oars|SECRET/);
+});
+
 it("imports no private name or session again, with or without the folder", async () => {
   const sheet =
     "Date,Paper,Presenter\n2099-01-05,Leases,SECRETname\n2099-01-12,Clocks,SECRETguest\n2099-01-19,Logs,Cy\n";
@@ -190,6 +276,7 @@ it("imports no private name or session again, with or without the folder", async
     each.commit();
     expect([secretsIn([site, each.history()]), each.read("4-queues.md")]).toEqual([[], expect.stringContaining("Di")]);
   }
+  expect(owner.read(".members-only.txt")).toMatch(/^#.*\nsession 2\nsession 2099-01-12\ntext [\w-]+\n$/);
   expect(owner.read("members-only/2-clocks.md")).toContain("SECRETguest");
 });
 
@@ -197,9 +284,7 @@ it("lists what leaves the website, even one that 0.14.0 wrote", async () => {
   const { prepare, publish, edit, root, folder } = organiserWith(movedSeason);
   expect(await prepare()).toMatchObject({ unseen: [], leaving: [] });
   edit("1-boats.md", "- Bring oars\n", "");
-  expect((await prepare()).leaving).toEqual([
-    { place: "The last website", lines: [expect.stringMatching(/^1 line,/)] },
-  ]);
+  expect((await prepare()).leaving).toEqual([{ place: "the last publication", lines: ["1 line"] }]);
   await publish(join(root, "site"));
   edit("1-boats.md", "Boats float.", "");
   rmSync(join(folder, "2-tides.md"));

@@ -2,7 +2,7 @@
 import * as vscode from "vscode";
 import { errorMessage } from "#base/errors";
 import { membersOnlyFolder } from "#reading/publishing/audience";
-import type { VersionStores } from "#programs/site/members-only-folder";
+import type { Restoration, VersionStores } from "#programs/site/members-only-folder";
 import { KeyedQueue } from "#programs/wire/queue";
 import { lazy } from "../platform/lazy";
 import type { SessionLibrary } from "./library";
@@ -21,10 +21,13 @@ export function watchMembersOnly(library: SessionLibrary, store: PersonalStore):
       .map(({ fsPath }) => fsPath),
   ];
 
-  async function offerToRestore(name: string, restore: () => unknown): Promise<void> {
-    const message = vscode.l10n.t("The folder {0} of “{1}” has gone, with its private text.", membersOnlyFolder, name);
+  async function offerToRestore(name: string, restore: () => Restoration): Promise<void> {
+    const message = vscode.l10n.t("The {0} folder of “{1}” has gone, with its private text.", membersOnlyFolder, name);
     if (!(await vscode.window.showWarningMessage(message, vscode.l10n.t("Restore")))) return;
-    restore();
+    for (const { file, versions: earlier } of restore().rewritten)
+      void vscode.window.showWarningMessage(
+        vscode.l10n.t("{0} has been written again, so it was not replaced. Its earlier text is in {1}.", file, earlier),
+      );
     await library.refresh();
   }
 

@@ -21,7 +21,7 @@ import { pdfCleaner } from "../attachments/published-pdf";
 import { createLabRegistry, shippedLabs } from "../read/read-labs";
 import type { SeasonFolder } from "../read/read-season-folder";
 import type { SourceRequest, Sources } from "../read/read-sources";
-import { leavingTexts, manifestLines, type PublishedText, unseenTexts } from "./review";
+import { leavingTexts, type PublishedText, unseenTexts } from "./review";
 import { seasonWarnings } from "./season-warnings";
 import { chooseLibrary, describeLibrary } from "./used-library";
 import { refuseIfDeployed } from "../write/workflow";
@@ -43,7 +43,7 @@ export interface SiteReport extends Disclosure {
   readonly hasOwnCode: boolean;
   /** The group's text that is not on the site yet. */
   readonly unseen: readonly PublishedText[];
-  /** The group's text that is on the site, and would no longer be. */
+  /** The group's text that the site would lose. */
   readonly leaving: readonly PublishedText[];
 }
 
@@ -52,7 +52,7 @@ export interface CheckedSite {
   /** The files that need no rendering: scripts, styles, posters and whatever the seasons attach. */
   readonly copies: SiteFiles;
   /** The group's text, for the site's manifest. */
-  readonly texts: readonly string[];
+  readonly texts: readonly PublishedText[];
   /** By folder, the names of the sessions whose minutes come from members-only. */
   readonly minutes: ReadonlyMap<string, readonly string[]>;
   readonly report: SiteReport;
@@ -115,7 +115,7 @@ export async function checkSite(sources: Sources, request: CheckRequest): Promis
       ...[...assets, ...own.modules].map(([path, bytes]) => [content.assets + path, bytes] as const),
       ...seasons.flatMap((season) => season.copies()),
     ]),
-    texts: manifestLines(texts),
+    texts,
     minutes: new Map(folders.map(({ folder, minuted }) => [folder, minuted])),
     report: {
       audience,

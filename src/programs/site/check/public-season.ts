@@ -139,8 +139,8 @@ export async function publishableSeason(
     ],
     disclosure: () => joinDisclosures([{ published: describeSessions(season), withheld: source.withheld }, material()]),
     texts: () => [
-      ...(isShipped ? [] : textsOf(season, about)),
-      ...[...files.pages.values()].map(({ name, markdown }) => ({ place: name, lines: linesOf(markdown) })),
+      ...(isShipped ? [] : textsOf(season, about, path)),
+      ...[...files.pages].map(([page, { name, markdown }]) => ({ place: name, page, lines: linesOf(markdown) })),
       { place: "Notes", lines: [...notes.bySession.values()].flat().flatMap(({ body }) => linesOf(body)) },
       ...(isShipped ? [] : [{ place: "Attached", lines: attached() }, ...files.texts]),
     ],
@@ -162,7 +162,9 @@ export async function publishableGuide(
     const { published, withheld } = guide.disclosure();
     return { published: published.with(0, `The guide in ${source.folder}`), withheld };
   };
-  const texts = (): readonly PublishedText[] => guide.texts().map((text) => ({ ...text, place: source.folder }));
+  // The site's manifest names the place, so it must not be a path on this computer.
+  const place = `guides/${folderName(source.folder)}`;
+  const texts = (): readonly PublishedText[] => guide.texts().map((text) => ({ ...text, place }));
   return { ...guide, content: { ...guide.content, isListed: false }, disclosure, texts };
 }
 

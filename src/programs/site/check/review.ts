@@ -1,7 +1,7 @@
-// The group's own words on a website, for the organiser to read before they go out. The site's manifest lists the
-// lines that it has, so an update shows only what is new and what leaves.
-import { addToGroup } from "#base/maps";
-import { formatCount } from "#base/text";
+// The group's own words on a website, for the organiser to read before they go out. The site's manifest has an
+// entry for each line, so an update shows only what is new and what leaves.
+import { decodeHTML } from "entities";
+import { formatCount, lettersAndDigits } from "#base/text";
 import { unescapeMarkdown } from "#reading/markdown/text-as-markdown";
 import { allBlocks, linesOfBlock, readBlocks, splitIntoLines } from "#reading/markdown/block-model";
 import { readLinks } from "#reading/markdown/inline-model";
@@ -12,7 +12,9 @@ import type { Scene } from "#reading/model/scene";
 import { meetingTimeLabels } from "#reading/schedule/meeting";
 import { guideAuthor } from "#reading/model/point-header";
 import type { Evidence, Reading, Season, Session } from "#reading/model/session";
+import { sessionPath } from "#programs/wire/site-links";
 import { contentHash } from "../files";
+import type { SiteFiles } from "../write/output-folder";
 
 export interface PublishedText {
   /** For example, "Session 3". */
@@ -20,6 +22,8 @@ export interface PublishedText {
   readonly lines: readonly string[];
   /** Set if the lines are not Markdown. */
   readonly isPlain?: boolean;
+  /** The path of the page that shows the lines, if one page does. */
+  readonly page?: string;
 }
 
 const separator = " · ";
@@ -90,69 +94,79 @@ function sessionLines(season: Season, session: Session): readonly string[] {
   ].filter(Boolean);
 }
 
-export function textsOf(season: Season, about: string): readonly PublishedText[] {
+/** `path` is the folder of the season's pages. */
+export function textsOf(season: Season, about: string, path = ""): readonly PublishedText[] {
   const { title, group, description, where, ask, sessions } = season;
   return [
-    { place: title, lines: [oneLine([group, description, where, ask]), ...linesOf(about)].filter(Boolean) },
-    ...sessions.map((session) => ({ place: `${title}, ${placeOf(session)}`, lines: sessionLines(season, session) })),
+    {
+      place: title,
+      page: "index.html",
+      lines: [oneLine([group, description, where, ask]), ...linesOf(about)].filter(Boolean),
+    },
+    ...sessions.map((session) => ({
+      place: `${title}, ${placeOf(session)}`,
+      page: sessionPath(path, session.id),
+      lines: sessionLines(season, session),
+    })),
   ];
 }
 
-const fingerprintsOf = (line: string): readonly string[] => line.split(separator).map((part) => contentHash([part]));
+const partsOf = (lines: readonly string[]): readonly string[] => lines.flatMap((line) => line.split(separator));
+const fingerprintOf = (part: string): string => contentHash([part]);
 
-/** Each is a place and one of its lines, with a tab between them. Up to 0.14, a manifest had only fingerprints. */
-export const manifestLines = (texts: readonly PublishedText[]): readonly string[] => [
-  ...new Set(texts.flatMap(({ place, lines }) => lines.map((line) => `${place}\t${line}`))),
-];
-
-const lineIn = (entry: string): string => entry.slice(entry.indexOf("\t") + 1);
-const fingerprintsIn = (entry: string): readonly string[] =>
-  entry.includes("\t") ? fingerprintsOf(lineIn(entry)) : [entry];
-
-/** Removes a line's markup. A link keeps its destination, because that is published too. */
-const asRead = (line: string): string =>
+/** Removes a line's markup. A link keeps its destination by default, because that is published too. */
+const asRead = (line: string, link = (label: string, href: string) => `${label} (${href})`): string =>
   unescapeMarkdown(
     replaceSpans(line, readLinks(line), ({ label, href, title, isMalformed }) =>
-      isMalformed || title ? undefined : `${sliceOf(line, label)} (${href})`,
+      isMalformed || title ? undefined : link(sliceOf(line, label), href),
     )
       .replace(/^caption: "?(.*?)"?$/, "Picture: $1")
       .replace(/^(?:#+|[-*+>]) +/, "")
       .replace(/\*\*(.+?)\*\*/g, "$1"),
   );
 
+/**
+ * Each entry is a fingerprint, a place and the words, separated by tabs. Up to 0.14, it was only the fingerprint. The
+ * manifest is deployed with the site, so it quotes only words that the rendered page shows.
+ */
+export function manifestEntries(texts: readonly PublishedText[], files: SiteFiles): readonly string[] {
+  const entries = texts.flatMap(({ place, lines, page = "" }) => {
+    const html = Buffer.from(files.get(page) ?? "").toString();
+    const shown = lettersAndDigits(decodeHTML(html.replace(/<[^>]*>/g, "")));
+    return partsOf(lines).map((part) => {
+      const words = shown && decodeHTML(asRead(part.replace(/^\d+\. /, ""), (label) => label));
+      return [fingerprintOf(part), place, shown.includes(lettersAndDigits(words)) ? words : ""].join("\t");
+    });
+  });
+  return [...new Set(entries)];
+}
+
 /** Returns the lines that the site does not have yet, as members will read them. */
 export function unseenTexts(texts: readonly PublishedText[], manifest: readonly string[]): readonly PublishedText[] {
-  const published = new Set(manifest.flatMap(fingerprintsIn));
+  const published = new Set(manifest.map((entry) => entry.split("\t")[0]));
   const isSeen = (line: string): boolean =>
-    published.size > 0 && fingerprintsOf(line).every((each) => published.has(each));
+    published.size > 0 && partsOf([line]).every((part) => published.has(fingerprintOf(part)));
   // Seasons share some places, such as the list of what is attached.
   const listed = new Set<string>();
   return texts
     .map(({ place, lines, isPlain }) => {
       const unseen = lines.filter((line) => !isSeen(line) && !listed.has(`${place}\n${line}`));
       for (const line of unseen) listed.add(`${place}\n${line}`);
-      return { place, lines: isPlain ? unseen : unseen.map(asRead) };
+      return { place, lines: isPlain ? unseen : unseen.map((line) => asRead(line)) };
     })
     .filter(({ lines }) => lines.length > 0);
 }
 
-/** Returns the text that the site has, and that `texts` lack. Of a line of facts, that is only the facts that go. */
+/** Returns the text that the site would lose. Lines that the manifest does not quote are only counted. */
 export function leavingTexts(texts: readonly PublishedText[], manifest: readonly string[]): readonly PublishedText[] {
-  const kept = new Set(manifest.length === 0 ? [] : manifestLines(texts).flatMap(fingerprintsIn));
-  const isKept = (entry: string): boolean => fingerprintsIn(entry).every((each) => kept.has(each));
-  const gone = manifest.filter((entry) => !isKept(entry));
-  const places = new Map<string, string[]>();
-  for (const entry of gone.filter((each) => each.includes("\t"))) {
-    const parts = lineIn(entry)
-      .split(separator)
-      .filter((part) => !isKept(`\t${part}`));
-    addToGroup(places, entry.slice(0, entry.indexOf("\t")), asRead(oneLine(parts)));
-  }
-  if (places.size === 0 && gone.length > 0)
-    places.set("The last website", [
-      `${formatCount(gone.length, "line")}, whose words an earlier release did not record`,
-    ]);
-  return [...places].map(([place, lines]) => ({ place, lines }));
+  const kept = new Set(manifest.length === 0 ? [] : texts.flatMap(({ lines }) => partsOf(lines)).map(fingerprintOf));
+  const gone = manifest.map((entry) => entry.split("\t")).filter(([fingerprint = ""]) => !kept.has(fingerprint));
+  return [...Map.groupBy(gone, ([, place = "the last publication"]) => place)].map(([place, entries]) => {
+    const quoted = entries.map(([, , ...words]) => words.join(" ")).filter(Boolean);
+    const rest = entries.length - quoted.length;
+    const count = formatCount(rest, quoted.length === 0 ? "line" : "more line");
+    return { place, lines: rest === 0 ? quoted : [...quoted, count] };
+  });
 }
 
 const placeOf = ({ number, closing }: Session): string => (closing ? "closing article" : `session ${number}`);

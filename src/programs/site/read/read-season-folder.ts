@@ -46,7 +46,7 @@ export interface SeasonFolder {
   readonly pages: Readonly<Record<string, string>>;
   /** Says where the group's calls are: its `where` fields, and the links that were moved out of its files. */
   readonly callLocations: readonly string[];
-  /** Whether a text has the link of a call that is stored in members-only on any computer. */
+  /** Whether a text has a link that resembles a call which any computer keeps in members-only. */
   readonly hasRecordedCall: (text: string) => boolean;
   /** Whether a file names a simulation that the registry lacks. */
   readonly lacksLab: boolean;

@@ -30,14 +30,17 @@ function addRule(file: string, rule: string): void {
   appendFileSync(file, `${rules === "" || rules.endsWith("\n") ? "" : "\n"}${rule}\n`, { flush: true });
 }
 
-/** Excludes the members-only folder of `parent` on every branch, whether or not it exists, or its season is renamed. */
+/** Excludes the members-only folder of `parent` on every branch. The rule covers all seasons, to survive a rename. */
 export function excludeMembersOnly(parent: string): void {
   const repository = repositoryOf(parent);
   if (repository === undefined) return;
+  const gitFolder = gitFolderOf(repository);
+  // A copied working tree or submodule may name a folder that has gone, or one that is not Git's.
+  if (!existsSync(join(gitFolder, "HEAD"))) return;
   const route = ["", ...relative(repository, join(parent, membersOnlyFolder)).split(sep)].map((name, at, names) =>
     names[at - 1] === "sessions" && at === names.length - 2 ? "*" : name.replace(/[*?[\\]/g, "\\$&"),
   );
-  addRule(join(gitFolderOf(repository), "info/exclude"), route.join("/"));
+  addRule(join(gitFolder, "info/exclude"), route.join("/"));
 }
 
 /** Adds the rules outside the folder. One of them is a change to commit, so mere reading must not call this. */

@@ -13,7 +13,7 @@ export type SiteFiles = ReadonlyMap<string, string | Uint8Array>;
 
 interface Manifest {
   readonly files: readonly string[];
-  /** The group's text, as check/review.ts lists it. Empty if none was recorded. */
+  /** The entries of `manifestEntries` for the group's text. Empty if none were recorded. */
   readonly texts: readonly string[];
 }
 

@@ -24,8 +24,8 @@ export interface PublishedFolder extends SeasonFolder {
 }
 
 /**
- * Makes Git have exactly what is public of these seasons. Returns a message for each move, and for whatever is still
- * exposed. A project with no sign of Git is left alone, and so is a season with `unsaved` files.
+ * Moves these seasons' private material out of Git, and their published minutes into it. Returns a message for each
+ * move, and for whatever is still exposed. Skips a project with no sign of Git, and a season with `unsaved` files.
  */
 export async function keepOutOfGit(
   seasons: readonly PublishedFolder[],
@@ -47,12 +47,16 @@ export async function keepOutOfGit(
 async function sortFiles(stored: PublishedFolder): Promise<readonly string[]> {
   const { folder, season, publishedMinutes = [] } = stored;
   for (const name of publishedMinutes) returnMinutes(folder, name, mayPublish(season, "names"));
-  const hidden = [...hidePrivateFiles(stored), ...(await hideLinkedFiles(folder))];
+  const files = hidePrivateFiles(stored);
+  const hidden = [...files.hidden, ...(await hideLinkedFiles(folder))];
   return [
     publishedMinutes.length > 0 &&
       `The published minutes are now in ${joinList(publishedMinutes)}. Commit them, so that every clone publishes them.`,
     hidden.length > 0 &&
-      `Moved to ${membersOnlyFolder}, which Git ignores: ${joinList(hidden)}. Earlier commits still hold what they had.`,
+      `Moved to ${membersOnlyFolder}, which Git ignores: ${joinList(hidden)}. Any earlier commit still has them.`,
+    ...files.exposed.map(
+      (name) => `${name} is private, but stays in Git while a public session names it. Remove that “remarks” field.`,
+    ),
     await moveDetails(stored),
   ].flatMap((message) => (message ? `${folder}: ${message}` : []));
 }

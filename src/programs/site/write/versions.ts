@@ -28,8 +28,8 @@ const uriOf = (path: string): string =>
     .replaceAll("%2F", "/")
     .replace(/[!'()*]/g, (symbol) => `%${symbol.charCodeAt(0).toString(16).toUpperCase()}`);
 
-/** Returns the newest version of each file, by its path from the folder that contains members-only. */
-function newestVersions(parent: string, stores: VersionStores): ReadonlyMap<string, StoredVersion> {
+/** Returns each file's versions, newest first, by its path from the folder that contains members-only. */
+function versionsIn(parent: string, stores: VersionStores): ReadonlyMap<string, readonly StoredVersion[]> {
   const versions = new Map<string, StoredVersion[]>();
   const prefix = `${uriOf(parent)}/`;
   for (const tree of stores
@@ -43,18 +43,32 @@ function newestVersions(parent: string, stores: VersionStores): ReadonlyMap<stri
         addToGroup(versions, name, { ...version, path: join(tree, path) });
     }
   }
-  return new Map([...versions].map(([name, all]) => [name, all.reduce((a, b) => (b.time > a.time ? b : a))]));
+  return new Map([...versions].map(([name, all]) => [name, all.toSorted((a, b) => b.time - a.time)]));
 }
 
 /** An empty version records that its file was deleted. */
-const missingAmong = (parent: string, newest: ReadonlyMap<string, StoredVersion>) =>
-  [...newest].filter(([name, { hash }]) => hash !== hashText("") && !existsSync(join(parent, name)));
+const emptyHash = hashText("");
+
+/** Returns the last version of each file that is missing, unless its deletion has been recorded. */
+const missingFiles = (parent: string, stores: VersionStores) =>
+  [...versionsIn(parent, stores)].flatMap(([name, [last]]) =>
+    last && last.hash !== emptyHash && !existsSync(join(parent, name)) ? [[name, last] as const] : [],
+  );
+
+/** Returns each existing file that once had other contents, with the folder of its versions. */
+const rewrittenFiles = (parent: string, stores: VersionStores) =>
+  [...versionsIn(parent, stores)].flatMap(([name, all]) => {
+    const file = join(parent, name);
+    const hashes = existsSync(file) && [emptyHash, hashText(readFileSync(file, "utf8"))];
+    const earlier = hashes && all.find(({ hash }) => !hashes.includes(hash));
+    return earlier ? { file, versions: dirname(earlier.path) } : [];
+  });
 
 /** Whether the folder has been deleted as a whole, as by `git clean`, even if a new one has taken its place. */
 export function hasGone(parent: string, stores: VersionStores): boolean {
   if (existsSync(join(parent, indexFile))) return false;
-  const missing = missingAmong(parent, newestVersions(parent, stores)).map(([name]) => name);
-  return missing.includes(indexFile) && missing.length > 1;
+  const missing = missingFiles(parent, stores).map(([name]) => name);
+  return missing.includes(indexFile) && (missing.length > 1 || rewrittenFiles(parent, stores).length > 0);
 }
 
 function record(file: string, bytes: Buffer, last: FileVersion | undefined, store: string): void {
@@ -70,14 +84,21 @@ function record(file: string, bytes: Buffer, last: FileVersion | undefined, stor
   ]);
 }
 
-/** Records the files that have changed. Returns the path of the last version of each file that has been deleted. */
-export async function keepVersions(parent: string, stores: VersionStores): Promise<readonly string[]> {
-  const newest = newestVersions(parent, stores);
-  const deleted = hasGone(parent, stores) ? [] : missingAmong(parent, newest);
+/**
+ * Records the files that have changed. Returns the path of the last version of each file that has been deleted. While
+ * the folder `awaitsRestoring`, a missing file does not count as deleted.
+ */
+export async function keepVersions(
+  parent: string,
+  stores: VersionStores,
+  awaitsRestoring = hasGone(parent, stores),
+): Promise<readonly string[]> {
+  const versions = versionsIn(parent, stores);
+  const deleted = awaitsRestoring ? [] : missingFiles(parent, stores);
   for (const [name, last] of deleted) record(join(parent, name), Buffer.alloc(0), last, stores[0]);
   const index = [join(parent, indexFile)].filter(existsSync);
   for (const file of [...(await listFilesUnder(join(parent, membersOnlyFolder))), ...index]) {
-    const last = newest.get(relative(parent, file).split(sep).join("/"));
+    const last = versions.get(relative(parent, file).split(sep).join("/"))?.[0];
     // Pictures are large, and seldom change.
     const isUnchanged = last !== undefined && statSync(file).ctimeMs < last.time - 2000;
     if (!isUnchanged) record(file, readFileSync(file), last, stores[0]);
@@ -85,9 +106,16 @@ export async function keepVersions(parent: string, stores: VersionStores): Promi
   return deleted.flatMap(([name, { path }]) => (name === indexFile ? [] : path));
 }
 
-/** Writes the newest version of each file that is missing, and returns their paths. Replaces no file. */
-export function restoreVersions(parent: string, stores: VersionStores): readonly string[] {
-  const files = missingAmong(parent, newestVersions(parent, stores)).map(([name, { path }]) => {
+export interface Restoration {
+  readonly restored: readonly string[];
+  /** The files that have been written anew since the loss, each with the folder that holds its earlier text. */
+  readonly rewritten: readonly { readonly file: string; readonly versions: string }[];
+}
+
+/** Writes the newest version of each file that is missing. Replaces no file. */
+export function restoreVersions(parent: string, stores: VersionStores): Restoration {
+  const rewritten = hasGone(parent, stores) ? rewrittenFiles(parent, stores) : [];
+  const files = missingFiles(parent, stores).map(([name, { path }]) => {
     const bytes = readFileSync(path);
     // The editor compresses a long text.
     const isCompressed = /\.(?:md|yaml)$/i.test(name) && bytes[0] === 0x1f && bytes[1] === 0x8b;
@@ -98,5 +126,5 @@ export function restoreVersions(parent: string, stores: VersionStores): readonly
     createFolder(dirname(file));
   }
   replaceFiles(files);
-  return files.flatMap(([file]) => (file === join(parent, indexFile) ? [] : file));
+  return { restored: files.flatMap(([file]) => (file === join(parent, indexFile) ? [] : file)), rewritten };
 }

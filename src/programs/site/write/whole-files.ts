@@ -31,8 +31,12 @@ const writeTexts = (folder: string, like: string, texts: Readonly<Record<string,
 const isSecret = (name: string, text: string): boolean =>
   hasPrivateTag(name) || isPrivateFile(text.replace(/^(?:draft|(?:dg-)?publish(?:ed)?)[ \t]*:.*/gm, ""));
 
-/** Moves the private sessions, with their questions and remarks, and any other private file. Returns their names. */
-export function hidePrivateFiles({ folder, season, files, pages }: SeasonFolder): readonly string[] {
+/**
+ * Moves the private sessions, with their questions and remarks, and any other private file. Returns the names of the
+ * files that it has `hidden`, and of the private remarks that stay `exposed`.
+ */
+export function hidePrivateFiles(stored: SeasonFolder): Readonly<Record<"hidden" | "exposed", readonly string[]>> {
+  const { folder, season, files, pages } = stored;
   const read = (name: string): string => readTextSync(join(folder, name)) ?? "";
   const remarksOf = ({ readings }: Session) => readings.flatMap((reading) => remarksFileOf(reading, files) ?? []);
   const secret = season.sessions.filter(({ fileName, storedAs }) => storedAs ?? isSecret(fileName, read(fileName)));
@@ -43,7 +47,7 @@ export function hidePrivateFiles({ folder, season, files, pages }: SeasonFolder)
     ...files.filter((file) => !needed.includes(file)).map(({ fileName }) => fileName),
     ...Object.keys(pages),
   ];
-  return names.filter((name) => {
+  const hidden = names.filter((name) => {
     const [text, moved] = [read(name), read(movedTextFileOf(name))];
     if (text === "" || !(isSecret(name, text) || parts.some(({ fileName }) => fileName === name))) return false;
     // An older branch may still have a file that has been moved, and edited since.
@@ -53,6 +57,8 @@ export function hidePrivateFiles({ folder, season, files, pages }: SeasonFolder)
     writeTexts(folder, name, { [movedTextFileOf(name)]: after, [name]: undefined });
     return true;
   });
+  const exposed = needed.filter(({ fileName, source }) => isSecret(fileName, source)).map(({ fileName }) => fileName);
+  return { hidden, exposed };
 }
 
 /** Appends a session's minutes to its file. Their private passages and any withheld names stay in members-only. */

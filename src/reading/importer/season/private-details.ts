@@ -273,8 +273,8 @@ export function storedChanges(onDisk: FileTexts, changed: FileTexts, { isImport 
 }
 
 const skippedNotice =
-  "The sessions that have private text on another computer were left as they are. To update them too, import again " +
-  `with a copy of that computer’s ${membersOnlyFolder} folder.`;
+  "Some sessions were not updated, because they have private text on another computer. To update them, copy that " +
+  `computer’s ${membersOnlyFolder} folder here and import again.`;
 
 /** `hidesRows` is set if the page may have private sessions, or text that is private on another computer. */
 function withDetailsApart(stored: FileTexts, whole: FileTexts, hidesRows: boolean): StoredChanges {

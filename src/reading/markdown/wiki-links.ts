@@ -8,20 +8,23 @@ export interface WikiLink extends Span {
   readonly isEmbed: boolean;
   /** The file, followed by "#" and a heading or a block's id if it names one. */
   readonly target: string;
+  /** The separator as it is written, which a table escapes. Empty if there is no label. */
+  readonly bar: string;
   readonly label: string;
 }
 
 /** A name or a label may have single brackets. A formatter may wrap it, since it takes it for text. */
-const wikiLink = /(!?)\[\[(?!\[)((?:(?!\[\[)[^|]){1,400}?)(?:\\?\|((?:(?!\[\[)[^]){0,400}?))?\]\](?!\](?!\())/g;
+const wikiLink = /(!?)\[\[(?!\[)((?:(?!\[\[)[^|]){1,400}?)(?:(\\?\|)((?:(?!\[\[)[^]){0,400}?))?\]\](?!\](?!\())/g;
 
 /** Also finds those in code. `readInlines` leaves them out. */
 export const findWikiLinks = (text: string): readonly WikiLink[] =>
-  [...text.matchAll(wikiLink)].map(({ 0: whole, 1: mark, 2: target = "", 3: label = "", index }) => ({
+  [...text.matchAll(wikiLink)].map(({ 0: whole, 1: mark, 2: target = "", 3: bar = "", 4: label = "", index }) => ({
     kind: "wiki",
     from: index,
     to: index + whole.length,
     isEmbed: mark === "!",
     target,
+    bar,
     label,
   }));
 

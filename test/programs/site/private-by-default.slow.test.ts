@@ -1,5 +1,5 @@
 // Who a website is for, whose notes it takes, and what its organiser is told before it is written.
-import { linkSync, readFileSync } from "node:fs";
+import { closeSync, openSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { describe, expect, it } from "vitest";
 import { addNotes } from "#reading/notes/notes";
@@ -69,14 +69,20 @@ describe("a website's audience", () => {
     expect(readFileSync(join(folders[0]!, "season.md"), "utf8")).toContain("title: Club");
   });
 
-  it("replaces season.md in one step, so that an interruption cannot truncate it", async () => {
-    const [folder = ""] = foldersWith({ spring: "internal" });
-    linkSync(join(folder, "season.md"), join(folder, "before.txt"));
-    await recordAudience(await readFolders([folder]), "public");
-    expect(["before.txt", "season.md"].map((name) => readFileSync(join(folder, name), "utf8"))).toEqual(
-      ["internal", "public"].map((audience) => season(`audience: ${audience}`, "spring")),
-    );
-  });
+  it.skipIf(process.platform === "win32")(
+    "replaces season.md in one step, so that an interruption cannot truncate it",
+    async () => {
+      const [folder = ""] = foldersWith({ spring: "internal" });
+      const file = join(folder, "season.md");
+      // A file that is replaced by a rename keeps its old text for a program that has it open.
+      const opened = openSync(file, "r");
+      await recordAudience(await readFolders([folder]), "public");
+      expect([opened, file].map((each) => readFileSync(each, "utf8"))).toEqual(
+        ["internal", "public"].map((audience) => season(`audience: ${audience}`, "spring")),
+      );
+      closeSync(opened);
+    },
+  );
 });
 
 /** Paths start from the project's folder. */

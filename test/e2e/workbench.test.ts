@@ -57,9 +57,11 @@ afterAll(() => {
   expect(requests, "requests from the workspace's code").toEqual([]);
 });
 
+// The compiler refuses `fetch`, so this request is one that only the page's security policy can stop.
+const attempt = `((call) => (call.open("GET", "http://127.0.0.1:${port}/"), call.send()))(new XMLHttpRequest())`;
 const commit = template("two-phase-commit")
   .replace('title: "Two-phase commit"', 'title: "Our own commit"')
-  .replace("init: () => (", `init: () => (void fetch("http://127.0.0.1:${port}/").catch(() => {}), `);
+  .replace("init: () => (", `init: () => (${attempt}, `);
 
 const hostile = broken.at(-1)!;
 const session = useSession({

@@ -221,9 +221,11 @@ test("a history and a chart keep their settings after a reload", async () => {
 
 test("a workspace simulation is listed and embedded, reloads when its file changes, and cannot reach the network", async () => {
   const requests: string[] = [];
+  // The compiler refuses `fetch`, so this request is one that only the page's security policy can stop.
+  const attempt = '((call) => (call.open("GET", "http://reached.test/"), call.send()))(new XMLHttpRequest())';
   const commit = template("two-phase-commit")
     .replace('title: "Two-phase commit"', 'title: "Our own commit"')
-    .replace("init: () => (", 'init: () => (void fetch("http://reached.test/").catch(() => {}), ');
+    .replace("init: () => (", `init: () => (${attempt}, `);
   const { editor, window, write } = await openWorkspace({
     "labs/curious.lab.ts": commit,
     "sessions/ours/1-own.md":

@@ -1,6 +1,7 @@
 // A file's new content is staged in a temp file beside it. The temp file is also the file's lock: each writer creates
 // its own and backs off if it sees another, so a killed writer leaves no lock to break. Removing a temp file that only
 // seems abandoned is safe, because its writer's rename then fails.
+import { decodeUnicode } from "#base/unicode";
 import { ignoring } from "#programs/wire/failures";
 import { type Disk, type FileStat, folderOf, nameOf, pathIn, perform, type Permissions, type Steps } from "./disk";
 
@@ -85,8 +86,8 @@ export function* claimLocks(disk: Disk, folder: string, names: readonly string[]
  * file, which may therefore be the only copy, even after a new file has taken the name.
  */
 function* isRedundant(disk: Disk, temp: string, target: string): Steps<boolean> {
-  const staged = new TextDecoder().decode(yield* perform(disk, () => disk.read(temp)));
-  const present = new TextDecoder().decode(yield* perform(disk, () => disk.read(target)));
+  const staged = decodeUnicode(yield* perform(disk, () => disk.read(temp)));
+  const present = decodeUnicode(yield* perform(disk, () => disk.read(target)));
   return staged.split(/\r?\n/).every((line) => present.includes(line));
 }
 

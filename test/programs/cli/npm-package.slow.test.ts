@@ -61,7 +61,7 @@ it("the npm package checks a guide against a PDF, and publishes the same website
 
   // The other bundles are the editor's panels and the terminal's PDF thread.
   const editorOnly =
-    /^(?:article|lab|library|history|planner|questions|identify|first-page|drafting|draft-check|pdf-thread)\.js$/;
+    /^(?:article|lab|library|history|planner|questions|organiser-\w+|identify|first-page|drafting|draft-check|pdf-thread)\.js$/;
   const published = new Set(packed.map((path) => basename(path)));
   const bundles = readdirSync(join(root, "dist/webview")).filter((name) => name.endsWith(".js"));
   expect(bundles.filter((name) => !published.has(name) && !editorOnly.test(name))).toEqual([]);

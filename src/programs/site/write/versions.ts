@@ -37,7 +37,7 @@ function versionsIn(parent: string, stores: VersionStores): ReadonlyMap<string, 
     .flatMap((store) => readdirSync(store).map((name) => join(store, name)))) {
     const uri = `${readTextSync(join(tree, sourceFolderFileName))}/`;
     if (!uri.startsWith(prefix)) continue;
-    for (const path of readdirSync(tree, { recursive: true, encoding: "utf8" })) {
+    for (const path of readdirSync(tree, { recursive: true }).map(String)) {
       const name = decodeURIComponent(uri.slice(prefix.length)) + path.split(sep).slice(1, -1).join("/");
       for (const version of isMembersOnly(name) ? parseVersionNames([basename(path)]) : [])
         addToGroup(versions, name, { ...version, path: join(tree, path) });
@@ -59,7 +59,7 @@ const missingFiles = (parent: string, stores: VersionStores) =>
 const rewrittenFiles = (parent: string, stores: VersionStores) =>
   [...versionsIn(parent, stores)].flatMap(([name, all]) => {
     const file = join(parent, name);
-    const hashes = existsSync(file) && [emptyHash, hashText(readFileSync(file, "utf8"))];
+    const hashes = existsSync(file) && [emptyHash, hashText(readFileSync(file).toString())];
     const earlier = hashes && all.find(({ hash }) => !hashes.includes(hash));
     return earlier ? { file, versions: dirname(earlier.path) } : [];
   });

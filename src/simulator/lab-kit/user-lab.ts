@@ -23,6 +23,8 @@ export interface UserCodeObservations {
   readClock?: true;
   goalError?: SourceError;
   hasResponded?: true;
+  /** For each kind of operation that has yet to complete, the number of times that a judged history contained one. */
+  readonly pendingKinds?: Map<string, number>;
   /** The number of handler calls that have changed a node's state. */
   changes?: number;
   /** The paths of the predicates that have been called, such as “invariants.mutex.holds”. */
@@ -52,6 +54,8 @@ export interface UserLab extends Lab {
   hasEvaluated(invariant: string): boolean;
   /** Returns whether a handler has called `here.respond` so far. */
   hasResponded(): boolean;
+  /** Returns the kinds of operation that have never completed, with counts that rise whenever one is seen pending. */
+  pendingKinds(): ReadonlyMap<string, number>;
   /** Returns the number of handler calls so far that have changed a node's state. */
   changeCount(): number;
   /** Returns the first harmless mistake that its pictures have had so far. */

@@ -1,7 +1,9 @@
 // A careless mistake in a user's simulation never earns the verdict "holds", directly or in the sandbox.
 import { describe, expect, it } from "vitest";
 import { runToEnd } from "#base/generators";
+import { modelCheckingSetup } from "#simulator/lab-kit/checks/ablation";
 import { plainCheck } from "#simulator/lab-kit/checks/plain-check";
+import { safetyScope } from "#simulator/lab-kit/checks/search-scope";
 import { smokeTest } from "#simulator/lab-kit/checks/smoke-test";
 import type { UserLab } from "#simulator/lab-kit/user-lab";
 import { labFrom, sandboxedLabFrom } from "#test/support/own-lab";
@@ -45,6 +47,7 @@ function check(lab: UserLab) {
 const unless = (isTaken: string, claim: string): string =>
   `if (${isTaken}) return state; ${claim}; return { ...state, locked: true };`;
 const onlyA = "return here.self === 'A' ? { ...state, locked: true } : { ...state, count: 1 };";
+const linearizable = "}, atomic: { title: 'Atomic', history: 'linearizable'";
 const board = "draw.board(draw.server('A'), { description: 'A' })";
 
 const [changes, mutated, earlier] = ["changes while the simulation runs", "must not be mutated", "an earlier call"];
@@ -66,7 +69,16 @@ const mistakes: readonly (readonly [name: string, parts: Parts, line: number, re
   ["a misspelt field", { holds: "(all) => all.filter((each) => each.lockd).length <= 1" }, 9, "reads “lockd”"],
   ["the array taken for a state", { holds: "(state) => !state.locked" }, 9, "an array of all"],
   ["the array destructured as a state", { holds: "({ locked }) => !locked" }, 9, "an array of all"],
-  ["for…in", { holds: "(all) => { for (const each in all) if (each.locked) return false; return true; }" }, 9, "an array of all"],
+  ["for…in", { holds: "(all) => { for (const each in all) if (each.locked) return false; return true; }" }, 9, "for…in loop"],
+  ["the array indexed by a name", { holds: "(all) => !(all['A']?.locked && all['B']?.locked)" }, 9, "“stateOf”"],
+  ["the array indexed by each name", { holds: "(all, run) => run.nodes.filter((id) => all[id]?.locked).length <= 1" }, 9, "“stateOf”"],
+  ["the array indexed in a loop over names", { holds: "(all, run) => { for (const id of run.nodes) if (all?.[id]) return false; return true; }" }, 9, "“stateOf”"],
+  ["a boolean compared with a string", { holds: "(all) => all.filter((each) => each.locked === 'true').length <= 1" }, 9, "“locked” is a boolean"],
+  ["an object without a return", { take: "if (here.self !== 'A') ({ ...state, locked: true }); else return { ...state, locked: true };" }, 7, "Add “return”"],
+  ["an unknown kind of operation", { take: `here.invoke('get'); here.respond(1); ${onlyA}`, beside: linearizable }, 7, "invokes “get”"],
+  ["a return from forEach around a callback", { holds: "(all) => { all.forEach((a) => { if (all.some((b) => a !== b && b.locked)) return false; }); return true; }" }, 9, "“forEach” ignores"],
+  ["a condition returned to forEach", { holds: "(all) => { all.forEach(function (each) { return !each.locked; }); return true; }" }, 9, "“forEach” ignores"],
+  ["a condition as the body of forEach", { holds: "(all) => { all.forEach(each => each.count <= 1); return true; }" }, 9, "“forEach” ignores"],
   ["a return from forEach", { holds: "(all) => { all.forEach((each) => { if (each.locked) return false; }); return true; }" }, 9, "“forEach” ignores"],
   ["a field that only the definition has", { holds: "(all) => all.every((each) => !each.holds)" }, 9, "reads “holds”"],
   ["a misspelt volatile field", { take: onlyA, more: "volatile: ['count', 'vots']," }, 11, "“vots”"],
@@ -117,7 +129,7 @@ const mistakes: readonly (readonly [name: string, parts: Parts, line: number, re
 
 /** The sandbox is slow to start, so it gets one mistake of each kind that has to cross its boundary. */
 const crossing =
-  /^(?:filter for|a misspelt field|a module|a closure|a private field|a cached|the settings|a message|a picture)/;
+  /^(?:filter for|an unknown kind|a misspelt field|a module|a closure|a private field|a cached|the settings|a message|a picture)/;
 
 describe.each([
   ["run directly", async (files: Record<string, string>) => labFrom(files), mistakes],
@@ -143,6 +155,32 @@ describe.each([
       return { ...state, count: state.note?.text.length ?? seen.size, locked: isFirst(here.self) };`;
     const { smallest, finding } = check(await load(lock({ top, take })));
     expect([smallest.complete, smallest.states, smallest.violations, finding]).toEqual([true, 8, [], undefined]);
+  });
+
+  it("may contain code that only resembles a mistake", async () => {
+    const take = `let role; ({ role } = state); ({ idle() {} })[role]();
+      if (role) ({ role } = state);
+      const flags = [{ text: false }, { text: "true" }];
+      here.invoke("take"); here.respond(); if (flags[0].text === "true") return; ${onlyA}`;
+    const holds = `(all, run) => { let held = 0; const seen = [];
+      all.forEach((each) => { if (!each.locked) return; if (all.some(() => { return true; })) return held++; });
+      all.forEach((each) => seen.push(each)); all.forEach((each) => held += 0);
+      return held <= 1 && all["0"] === seen[0] && run.nodes.every((id, at) => all[at] === run.states[id]); }`;
+    const requests = "(state) => (state.locked || state.count ? [] : [{ type: 'take' }])";
+    const beside = "}, own: { title: 'Own', history: (events) => events.length <= 6";
+    const { smallest, finding } = check(await load(lock({ take, holds, requests, beside })));
+    expect([smallest.complete, smallest.violations, finding]).toEqual([true, [], undefined]);
+  });
+
+  it.each([
+    ["", ["atomic"], [expect.stringContaining("No “write” ever completes")]],
+    ["if (here.self === 'B') here.respond();", [], []],
+  ])("has its history checked only if some write completes: `%s`", async (respond, unchecked, warnings) => {
+    const take = `if (here.self === 'C') { here.invoke('read'); here.respond(null); }
+      else { here.invoke('write', 1, 'x'); ${respond} } return { ...state, locked: true };`;
+    const lab = await load(lock({ take, holds: "() => true", beside: linearizable }));
+    const scope = safetyScope(lab, modelCheckingSetup(lab), check(lab).smallest);
+    expect([scope.unexercised.map(({ property }) => property), scope.warnings]).toEqual([unchecked, warnings]);
   });
 
   it("may keep its own caches, which change no result", async () => {

@@ -30,6 +30,8 @@ type Searched = ExplorationResult<SearchAction<unknown, unknown>>;
 export interface SafetyResult extends Searched, UserCodeFindings {
   /** Set if no run recorded a client operation, so that properties of the client history held vacuously. */
   readonly noOperations?: true;
+  /** A kind of operation that a user's simulation invoked in this search, and has never completed. */
+  readonly pendingKind?: string;
   /** Set if no handler of a user's simulation changed a node's state or recorded an operation. */
   readonly isInert?: true;
   /** The number of random runs played alongside the search. */
@@ -123,6 +125,12 @@ function* searchUnrefined(
 ): Generator<SearchProgress, SafetyResult, void> {
   const changeCount = (): number | undefined => (isUserLab(lab) ? lab.changeCount() : undefined);
   const changesBefore = changeCount();
+  const pendingKinds = (): ReadonlyMap<string, number> => (isUserLab(lab) ? lab.pendingKinds() : new Map());
+  const pendingBefore = pendingKinds();
+  const findPendingKind = (): Pick<SafetyResult, "pendingKind"> => {
+    const [pendingKind] = [...pendingKinds()].find(([kind, count]) => count !== pendingBefore.get(kind)) ?? [];
+    return pendingKind === undefined ? {} : { pendingKind };
+  };
   const model = lab.build(setup);
   const packed = packNetwork(model);
   const search = explore(packed, { bounds, ...(until !== undefined && { until }) });
@@ -131,6 +139,7 @@ function* searchUnrefined(
     // Report a goal's exception only if nothing is violated, because the violation may be what caused it.
     ...(result.violations.length === 0 && collectUserCodeFindings(lab)),
     ...(packed.hasOperations?.() === false && { noOperations: true }),
+    ...findPendingKind(),
     ...(isUserLab(lab) && changeCount() === changesBefore && !packed.hasOperations?.() && { isInert: true }),
   });
   if (huntAfter === undefined || until === undefined) return withFindings(yield* search);

@@ -26,12 +26,14 @@ const isNeverEvaluated = (lab: Lab, id: string): boolean =>
 export function safetyScope(lab: Lab, setup: RunSetup, result: SafetyResult): SearchScope {
   const model = lab.build(setup);
   const found = new Set([...result.violations, ...result.witnesses].map(({ property }) => property));
+  // A model allows a pending operation to take effect or not, so a missing response hides violations.
+  const pendingKind = result.complete && result.violations.length === 0 ? result.pendingKind : undefined;
   const unexercised = model.properties.filter(
     ({ id, kind, checkHistory, isExercised }) =>
       !found.has(id) &&
       (isExercised?.() === false ||
         (result.complete && kind === "always" && !checkHistory && isNeverEvaluated(lab, id)) ||
-        (result.complete && (kind === "reachable" || (checkHistory && result.noOperations)))),
+        (result.complete && (kind === "reachable" || (checkHistory && (result.noOperations || pendingKind))))),
   );
   const caveats = result.violations.length > 0 ? [] : model.properties.flatMap(({ caveat }) => caveat?.() ?? []);
   const timers =
@@ -45,6 +47,9 @@ export function safetyScope(lab: Lab, setup: RunSetup, result: SafetyResult): Se
     unexercised: unexercised.map(({ id, title }) => ({ property: id, title })),
     warnings: [
       ...caveats,
+      ...(pendingKind
+        ? [`No “${pendingKind}” ever completes, so the history was not checked. Is a call of here.respond missing?`]
+        : []),
       ...model.properties
         .filter(({ id }) => result.undecided?.includes(id))
         .map(

@@ -9,13 +9,14 @@ import { lineAt, type TokenizedSource, type Token } from "./tokens";
 const forbiddenGlobals = `globalThis global window self process require eval Function performance crypto fetch
   Promise setTimeout setInterval setImmediate queueMicrotask`.split(/\s+/);
 
-export function checkRestrictions(path: string, { text, tokens }: TokenizedSource): void {
+export function checkRestrictions(path: string, source: TokenizedSource): void {
+  const { text, tokens } = source;
   const declared = new Set(tokens.filter(({ role }) => role && role !== "use").map((token) => token.text));
   for (const [index, token] of tokens.entries()) {
     const problem =
       token.role === "use" && forbiddenGlobals.includes(token.text) && !declared.has(token.text)
         ? `A simulation cannot use the global “${token.text}”. A node has only its state, and what “here” provides.`
-        : (problemAt(token, index, tokens) ?? slipAt(tokens, index));
+        : (problemAt(token, index, tokens) ?? slipAt(source, index));
     if (problem !== undefined) throw new SourceError(problem, { path, line: lineAt(text, token.start) });
   }
 }

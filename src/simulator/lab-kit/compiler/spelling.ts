@@ -9,6 +9,7 @@ import { lineAt, type Token, type TokenizedSource } from "./tokens";
 const optionalKitFields = "object kind input output returned request message from timer time".split(" ");
 /** The values of `type` that the kit itself makes. Its values of `kind` are too many to tell from an author's. */
 const kitTypes = ["call", "answer", "setTimer", "clearTimer"];
+const booleans = ["true", "false"];
 
 const isMember = (tokens: readonly Token[], index: number): boolean =>
   tokens[index - 1]?.objectStart !== undefined && /^\??\.$/.test(tokens[index - 1]?.text ?? "");
@@ -29,6 +30,8 @@ export class Vocabulary {
   readonly #read = new Set<string>();
   /** The fields that are given a string literal somewhere. A timer gets its name from `setTimer`. */
   readonly #textFields = new Set(["timer"]);
+  /** The fields that are given `true` or `false` somewhere. */
+  readonly #booleanFields = new Set<string>();
 
   /** `data` is the text of the simulation's JSON files. */
   constructor(
@@ -63,6 +66,7 @@ export class Vocabulary {
       // The key of a pattern such as `{ term: own }` is a read.
       if (afterNext?.role === "declaration") this.#read.add(text);
       if (afterNext?.kind === "string") this.#textFields.add(text);
+      if (next?.text === ":" && booleans.includes(afterNext?.text ?? "")) this.#booleanFields.add(text);
     } else if (isShorthand) this.#read.add(text);
   }
 
@@ -119,13 +123,17 @@ export class Vocabulary {
     return tokens.flatMap(({ kind, text: literal, start }, index) => {
       const field = tokens[index - 2]?.text ?? "";
       const value = literal.slice(1, -1);
-      const at = (reason: string) => ({
-        reason: `${reason} Is that misspelt?`,
+      const at = (reason: string, advice = "Is that misspelt?") => ({
+        reason: `${reason} ${advice}`,
         place: { path, line: lineAt(text, start) },
       });
       if (kind === "string" && this.#isSuspect(value) && isVolatileField(tokens, index))
         return at(`“volatile” names “${value}”, which no state has.`);
-      if (kind !== "string" || !isEquality(tokens[index - 1]) || !this.#textFields.has(field)) return [];
+      if (kind !== "string" || !isEquality(tokens[index - 1])) return [];
+      if (!this.#textFields.has(field))
+        return this.#booleanFields.has(field) && booleans.includes(value) && !this.#written.has(value)
+          ? at(`“${field}” is a boolean, so it never equals the string ${literal}.`, "Remove the quotation marks.")
+          : [];
       const isTypeTest = tokens[(tokens[index - 3]?.objectStart ?? index - 2) - 1]?.text === "typeof";
       const isKits = field === "kind" || (field === "type" && kitTypes.includes(value));
       if (

@@ -85,10 +85,11 @@ export function adaptProperties(
   const noteGoalError = (error: SourceError): void => void (observations.goalError ??= error);
   // All properties share one view function, so that the checker evaluates them together.
   const view = viewFunction(definition, calls);
+  const observed = operationObserver(observations);
   const propertyOf = (id: string, kind: "always" | "reachable", claim: Goal<AnyTypes> | HistoryInvariant<AnyTypes>) => {
     const { title } = claim;
     if ("history" in claim)
-      return (): AnyProperty => clientHistoryProperty({ id, kind, title }, historyPredicate(claim, calls));
+      return (): AnyProperty => clientHistoryProperty({ id, kind, title }, observed(historyPredicate(claim, calls)));
     const onError =
       kind === "always" ? (error: SourceError) => void getOrInsert(errors, id, () => error) : noteGoalError;
     const predicate = guardPredicate(predicateOf(definition, claim, calls), calls, onError);
@@ -201,6 +202,24 @@ const abstractionsOf = (
   }),
   ...(round && { round: (message) => calls.run(() => round(message)) }),
 });
+
+type HistoryPredicate = (events: readonly ClientEvent[]) => boolean;
+
+/** Returns a wrapper for predicates, which notes the kinds of operation that never complete in a user's simulation. */
+function operationObserver({ pendingKinds }: UserCodeObservations): (holds: HistoryPredicate) => HistoryPredicate {
+  if (!pendingKinds) return (holds) => holds;
+  const completed = new Set<string>();
+  const isUncompleted = (event: ClientEvent): boolean => event.type === "call" && !completed.has(event.kind);
+  return (holds) => (events) => {
+    if (events.some(isUncompleted))
+      for (const { kind, status } of operationsOf(events)) {
+        if (status === "ok") completed.add(kind);
+        if (completed.has(kind)) pendingKinds.delete(kind);
+        else pendingKinds.set(kind, (pendingKinds.get(kind) ?? 0) + 1);
+      }
+    return holds(events);
+  };
+}
 
 const historyPredicate =
   ({ history, also }: HistoryInvariant<AnyTypes>, calls: CallGuard) =>

@@ -1,7 +1,9 @@
 // Wraps the handlers and properties in a user's definition, so that a result which would make a verdict meaningless is
 // noticed. The checker caches these calls, so none of this is in its inner loop.
 import { isObject } from "#base/json";
+import { joinList } from "#base/text";
 import { deepEqual } from "#simulator/kernel/canonical";
+import { objectOperationKinds } from "#simulator/kernel/client-history";
 import type { UserCodeObservations } from "../user-lab";
 import type { AnyDefinition } from "./any-types";
 import type { UserCodeGuard } from "./call-guard";
@@ -80,6 +82,19 @@ export function guardDefinition(
     (name, call) =>
     (...args) =>
       asState(name, named(name, call)(...args));
+  // An author's own function may judge operations of any kind.
+  const usesConsistencyModel = Object.values(definition.invariants).some(
+    (invariant) => "history" in invariant && typeof invariant.history === "string",
+  );
+  const checkOperationKinds = (name: string, here: HandlerContext | undefined): void => {
+    for (const effect of here?.effects ?? []) {
+      if (effect.type !== "record" || effect.event.type !== "call") continue;
+      const { kind } = effect.event;
+      if (objectOperationKinds.includes(kind)) continue;
+      const known = joinList(objectOperationKinds.map((each) => `“${each}”`));
+      calls.reject(calls.errorIn(name, `It invokes “${kind}”, but a consistency model knows only ${known}.`));
+    }
+  };
   const handler: Wrapper =
     (name, call) =>
     (...args) => {
@@ -87,6 +102,7 @@ export function guardDefinition(
       const result = named(name, call)(...args);
       if (!definition.onTimer && contextIn(args)?.effects.some(({ type }) => type === "setTimer"))
         calls.reject(calls.errorIn(name, "It sets a timer, but there is no “onTimer” to handle it."));
+      if (usesConsistencyModel) checkOperationKinds(name, contextIn(args));
       if (result === undefined || result === null || result === before) return result;
       // This finds a state that contains itself, before anything compares it.
       const after = calls.freezeAs(name, asState(name, result));

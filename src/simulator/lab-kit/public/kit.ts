@@ -54,6 +54,7 @@ export function loadUserLab(id: string, script: CompiledScript, watch?: Watchdog
     const observations: UserCodeObservations = {
       responseSites: new WeakMap(),
       evaluated: new Set(),
+      pendingKinds: new Map(),
       sandbox: script.sandbox,
     };
     const { unreadFields, strayValue } = source.spelling ?? {};
@@ -68,6 +69,7 @@ export function loadUserLab(id: string, script: CompiledScript, watch?: Watchdog
       errorIn: (name, reason) => new SourceError(reason, calls.positionOf(name)),
       hasEvaluated: (invariant) => observations.evaluated?.has(`invariants.${invariant}.holds`) === true,
       hasResponded: () => observations.hasResponded === true,
+      pendingKinds: () => new Map(observations.pendingKinds),
       changeCount: () => observations.changes ?? 0,
       warning: () => calls.warning,
       goalError: () => observations.goalError,

@@ -66,7 +66,8 @@ describe("a property does not trust", () => {
 
 it("does not say that nobody waits while a message waits for a crashed node", () => {
   expect(verdict(builtIn("clocks"), "one-silent", "progress")).toMatch(/^no longer checked after/);
-  expect(verdict(builtIn("anti-entropy"), "no-answer", "patient", { off: ["dial"] })).toMatch(/^no longer checked/);
+  // Without its rule, the run goes on to the failure that the pane shows.
+  expect(verdict(builtIn("anti-entropy"), "no-answer", "patient", { off: ["dial"] })).toMatch(/^violated/);
   expect(verdict(builtIn("anti-entropy"), "no-answer", "patient")).toBe("holds");
 });
 

@@ -12,6 +12,7 @@ import { findContactDetails } from "./contact-details";
 import { hasPrivateLabel, looksLikeMinutes } from "./labels";
 import { hasCommentMark, hasPrivateTag, type Public, withoutPrivateTags } from "./privacy";
 import { privateAmongTags } from "./private-files";
+import { rangeTag } from "./wide-marks";
 
 export interface GateRules {
   /** Set for text that is not Markdown, such as a PDF's, a CSV file or source code. Comments are not looked for. */
@@ -46,6 +47,10 @@ export const withPublicComments = (line: string): string =>
 const mentionInProse =
   /(?<![\w`])`#private(?:\/\w+)?`(?=.*[\p{L}\p{N}])|(?<=\]\(https?:\/\/[^\s()]{1,500})#private(?=\))/giu;
 const mentionInCode = /#private(?:[A-Z]|[ _-]?keys?\b| *[=;])|(?<=\bthis\.)#private/g;
+
+/** A tag that only starts with “private” is a guess, because it may be a channel's name, such as "#private-cloud". */
+export const hasDefiniteTag = (line: string): boolean =>
+  rangeTag.test(line) || hasPrivateTag(line.replace(mentionInProse, "").replace(/#private[_-]?[a-z\d]/gi, ""));
 
 /** These fields say where a group meets, and the website treats them apart from text. */
 const locationField = /^["']?(?:where|call|id|site|ask)["']?\s*:.*(?:\n[ \t].*)*/gm;
@@ -132,7 +137,8 @@ function repeats(text: string, taggedLines: ReadonlySet<string>): boolean {
 function doubtAbout({ text, prose, place, isProgram, isAnswered }: Line, rules: GateRules): DoubtKind | undefined {
   const { isPlain, hasCall = knownCall, contacts, withholdsMinutes, taggedLines } = rules;
   if (text.trim() === "" || (isAnswered && place === "code")) return undefined;
-  if (hasPrivateTag(text.replace(place === "code" ? mentionInCode : mentionInProse, ""))) return "tag";
+  const hasTag = hasPrivateTag(text.replace(place === "code" ? mentionInCode : mentionInProse, ""));
+  if (hasTag && (!isAnswered || hasDefiniteTag(text))) return "tag";
   const uncleared = prose.replace(clearedComment, "").replace(publicMark, "");
   if (!isPlain && hasCommentMark(withoutDirectives(withoutSyntaxComments(uncleared)))) return "comment";
   if (isAnswered) return undefined;

@@ -27,7 +27,7 @@ const translatedPrivate =
 export const saysPrivate = (title: string): boolean => privateTitle.test(title) || translatedPrivate.test(title);
 
 const otherMarks = [
-  /(?<=^|\s)\\?#(?:[\w-]+\/)*(?:confidential|secret|sensitive|personal|internal|draft|hidden|unpublished|nda|priv|(?:no|do-?not|dont)[_-]?(?:publish|share))(?![\w-])/i,
+  /(?<=^|\s)\\?#(?:[\w-]+\/)*(?:confidential|secret|sensitive|personal|internal|draft|hidden|unpublished|nda|priv|(?:start|begin|end|stop)[_-]?private|(?:no|do-?not|dont)[_-]?(?:publish|share))(?![\w-])/i,
   /\b(?:PRIVATE|CONFIDENTIAL|INTERNAL (?:USE|ONLY))\b(?! KEY)|^\W*INTERNAL\W*(?:$|[:–—-] )/,
   /(?:^|[.:;(–—-])\W*(?:please )?(?:do not|don['’]t) (?:share|distribute|forward|circulate)(?: this(?: \w+)?)?(?:\W|<\/\w+>)*$/i,
   // An aside that names its readers, or asks to be taken out.

@@ -2,7 +2,9 @@
 import { findComments } from "./comments";
 import { hasPrivateTag } from "./privacy";
 
-const rangeTag = /#private[\s/:_-]+(?:start|begin|end|stop)\b/i;
+/** Opens or closes a range, as "#private/start", "#/private" and "#endprivate" do. */
+export const rangeTag =
+  /#private[ \t/:_-]*(?:start|begin|end|stop)(?![a-z\d])|#(?:\/|(?:start|begin|end|stop)[/_-]?)private\b/i;
 const headingLine = /^[\s>]*(?:#{1,6}(?:\s|$)|(?:=+|-+)\s*$)/m;
 
 /** Whether a text has an open comment, a range's tag, or a comment about privacy, such as "<!-- BEGIN PRIVATE -->". */

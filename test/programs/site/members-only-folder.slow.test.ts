@@ -316,3 +316,43 @@ it("publishes files that have only a title and a date, at addresses that outlast
   git("-C", folder, "mv", "1 Raft.md", "7-consensus.md");
   expect([Object.keys(await publish()), secretsIn(site)]).toEqual([Object.keys(site), []]);
 });
+
+describe("a public copy of a wholly private file", () => {
+  const open = session(2, "SECRETweek\n\n<!-- public -->\n```\ncode\n```");
+  const closed = open.replace("number: 2", "$&\nprivate: true");
+
+  it("stops publishing on an older branch, until it is private too", async () => {
+    const { git, commit, write, read, publish, prepare, run } = organiserWith({ ...plain, "2-b.md": open });
+    commit();
+    git("branch", "old");
+    write("2-b.md", `${closed}\nSECRETlater\n`);
+    await publish();
+    commit();
+    git("switch", "old");
+    await run("--move-private");
+    await expect(prepare()).rejects.toThrow(/2-b\.md:1: .*members-only\/2-b\.md/);
+    write("2-b.md", closed);
+    expect(secretsIn(await publish())).toEqual([]);
+    expect(read("members-only/2-b.md")).toContain("SECRETlater");
+  });
+
+  const page = "# Rent\n\nSECRETrent is overdue again.\n";
+  const linking = { "1-a.md": session(1, "See [this](rent.md)."), "rent.md": page };
+  it.each([
+    ["a renamed session", { "2-c.md": open, "members-only/2-b.md": closed }, /2-[bc]\.md:\d/],
+    [
+      "a renamed session, beside a new namesake",
+      { "2-c.md": open, "2-b.md": session(3), "members-only/2-b.md": closed },
+      /2-c\.md:1: /,
+    ],
+    ["a page", { ...linking, "members-only/rent.md": `#private\n\n${page}` }, /rent\.md:1: /],
+    ["a page whose name was tagged", { ...linking, "members-only/rent #private.md": page }, /rent\.md:1: /],
+  ])("stops publishing as %s", (_, files, stop) =>
+    expect(organiserWith({ ...plain, ...files }).prepare()).rejects.toThrow(stop),
+  );
+
+  it("is not mistaken for a file whose pasted text starts with a tag", async () => {
+    const { publish } = organiserWith({ ...plain, "members-only/1-a.md": "#private\n\nSECRETpasted\n" });
+    expect(secretsIn(await publish())).toEqual([]);
+  });
+});

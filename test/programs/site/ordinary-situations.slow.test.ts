@@ -1,5 +1,7 @@
 // Ordinary things that an organiser writes without having read the manual.
 import { expect, it } from "vitest";
+import { movePrivateText } from "#programs/site/move/move";
+import { findDoubts } from "#reading/publishing/gate";
 import { season, session } from "./club-folder";
 import { website } from "./website";
 
@@ -127,4 +129,22 @@ it.each([
   const site = website(inSection(text));
   expect(await site.answer("public")).toHaveLength(1);
   expect((await site.publish()).words).toEqual(["PLAIN1", "PLAIN2", "PLAIN3"]);
+});
+
+it.each(["#private-cloud", "#private_beta", "#privateLink"])("only asks about the channel %s", async (channel) => {
+  const text = `Read PLAIN3 first. Chat in ${channel}.`;
+  const site = website(inSection(text));
+  expect(await movePrivateText(site.folder)).toEqual([]);
+  // An import or an export cannot ask, and still takes it for a tag.
+  expect(findDoubts(text)).toEqual([{ line: 0, kind: "tag" }]);
+  expect(await site.answer("public")).toEqual([text]);
+  expect((await site.publish()).text).toContain(`Chat in ${channel}.`);
+});
+
+it("a public mark clears no tag beside a channel's name", async () =>
+  expect(await website("SECRET is in #private-cloud. #private <!-- public -->").doubts()).toHaveLength(1));
+
+it("a script leaves minutes in which a range opens", async () => {
+  const site = website("PLAIN1\n\n## Minutes\n\n#private/start\n\n## Next\n\nSECRET");
+  expect(await movePrivateText(site.folder)).toEqual([]);
 });

@@ -75,3 +75,48 @@ it("a move lists the lines that have no mark of their own", () => {
   const [doubt] = fileDoubts({ folder: "", fileName: "1.md", source }, {});
   expect([findDoubts(source).length, doubt!.answers().moves[0]!.unmarked]).toEqual([1, ["## Complaint"]]);
 });
+
+const rangeTags = ["/", "-", "_", " ", ": ", ""].map((gap) => (word: string) => `#private${gap}${word}`);
+const rangeMarks = (words: readonly string[]): readonly string[] =>
+  words.flatMap((word) => [
+    ...rangeTags.map((tag) => tag(word)),
+    `#${word}private`,
+    `#${word}-private`,
+    `<!-- private:${word} -->`,
+    `%% ${word} private %%`,
+  ]);
+const openings = [...rangeMarks(["start", "BEGIN"]), "<!-- private -->", "%% private %%"];
+const closings = [...rangeMarks(["end", "STOP"]), "#/private", "<!-- /private -->", "%%/private%%"];
+
+it("a script moves nothing in a text that opens or closes a range", () => {
+  const texts = [
+    ...[...closings, "</private>", "[/private]", "(end of private part)", "#end", "#public"].flatMap((mark) =>
+      [`It is z. ${mark}`, `${mark} It is z.`, mark, `- z ${mark}`].flatMap((last) => [
+        `a||#private It is x.||It is y.||${last}`,
+        `a||It is x. #private||${last}`,
+      ]),
+    ),
+    ...openings.flatMap((mark) => [
+      `a||It is x. ${mark}||It is y.`,
+      `a||${mark} It is x.||It is y.||It is z. #private`,
+      `- x #private|  - y ${mark}||It is z.`,
+      `::: point p|x? #private||${mark}|:::||It is z.`,
+      `---|presenter: x ${mark}|where: y #private|---|It is z.`,
+    ]),
+  ];
+  const isLeft = (source: string): boolean => {
+    const { text, stops } = afterScriptMove(source);
+    return stops && text === source;
+  };
+  expect(texts.filter((each) => !isLeft(lines(each)))).toEqual([]);
+});
+
+it.each(["#/private", "#endprivate"])("the organiser can move everything from a tag to %s", (mark) =>
+  expect(choicesIn(`a||#private x||y||z ${mark}||b`)[0]).toBe(`#private x||y||z ${mark}`),
+);
+
+it("a sentence below a tag opens no range", () =>
+  expect(afterScriptMove(lines("a||It is x. #private||Start with b."))).toEqual({
+    text: lines("a||Start with b."),
+    stops: false,
+  }));

@@ -17,6 +17,7 @@ import {
   doubtReasons,
   findDoubts,
   type GateRules,
+  hasDefiniteTag,
   isListing,
   publicComment,
   withPublicComments,
@@ -27,7 +28,7 @@ import { textsAfterMove, withoutLines } from "#reading/season/moved-text";
 import { fieldsOf } from "#reading/season/members-only";
 import { editField, quoted, setField, type TextEdit } from "#reading/session/edit-front-matter";
 import { isRemarksFile } from "#reading/session/remarks-file";
-import { type Choice, type Extent, reachInYaml, reachOf } from "./reach";
+import { type Choice, type Extent, mayHaveRange, reachInYaml, reachOf } from "./reach";
 import { readTextSync } from "../files";
 import { editFiles, type FileEdit } from "../write/write-files";
 
@@ -71,7 +72,7 @@ export interface Doubt {
 
 const moveAdvice = "To move the tagged lines, calls and minutes whose extent is clear, add --move-private.";
 
-const answerAdvice = `If a line only looks private, end it with ${publicComment}, or in the front matter with “# public”.`;
+const answerAdvice = `If a line only looks private, end it with ${publicComment}, or in the front matter with “# public”. For a code block, a diagram or a formula, put the mark on the line above its opening fence.`;
 
 export class DoubtError extends Error {
   readonly doubts: readonly Doubt[];
@@ -219,7 +220,7 @@ function movesOf(file: StoredFile, line: number, kind: DoubtKind, isMarked: bool
   const fieldComment = field && kind === "tag" && moveFieldComment(file, line);
   if (fieldComment) return { moves: [fieldComment, ...moves] };
   const hasComment = kind === "comment" || (field && hasCommentMark(moves[0]?.text ?? ""));
-  if (!hasComment) return { moves, isCertain: isKnown && isMarked };
+  if (!hasComment) return { moves, isCertain: isKnown && isMarked && !mayHaveRange(source) };
   const isInline = !choices.some(({ label }) => /comment|closing/.test(label));
   return { moves: [...(isInline ? moveComments(file, line) : []), ...moves] };
 }
@@ -279,8 +280,12 @@ export const leftoverDoubt = (file: StoredFile, line: number, reason: string): D
 });
 
 /** `shown` has the lines of the file, but may have blanks for imported lines that are not published. */
-export const fileDoubts = (file: StoredFile, rules: GateRules, shown = file.source): readonly Doubt[] =>
-  findDoubts(shown, rules).map(({ line, kind }) => lineDoubt(file, line, kind));
+export function fileDoubts(file: StoredFile, rules: GateRules, shown = file.source): readonly Doubt[] {
+  const lines = withLineFeeds(shown).split("\n");
+  return findDoubts(shown, rules).map(({ line, kind }) =>
+    lineDoubt(file, line, kind === "tag" && !hasDefiniteTag(lines[line] ?? "") ? "label" : kind),
+  );
+}
 
 /** Moves a call from the room's field to its own. */
 const withCallApart: TextEdit = (source) => {
@@ -319,6 +324,15 @@ export function nameDoubts(file: StoredFile, reason: string): readonly Doubt[] {
   const remedy = `Add “private: true” to the front matter, or ${publicComment} on a line of its own.`;
   return [{ path: join(file.folder, file.fileName), line: 0, reason: `${reason} ${remedy}`, answers: () => answers }];
 }
+
+/** For a file that is also stored as wholly private, at `privatePath`. An older branch may have such a copy. */
+export const publicCopyDoubt = (file: StoredFile, privatePath: string): Doubt => ({
+  path: join(file.folder, file.fileName),
+  line: 0,
+  reason: `This looks like a copy of ${privatePath}, which is private. Add “private: true” to the front matter, or to publish this file, take the private one out of members-only.`,
+  ignoresPublicMark: true,
+  answers: () => ({ moves: [moveWhole(file)] }),
+});
 
 /** A doubtful line in a published file that is not Markdown. */
 export interface AttachedLine extends Pick<Doubt, "path" | "line" | "reason"> {

@@ -5,7 +5,8 @@ import { findFrontMatter } from "#reading/markdown/front-matter";
 import type { DoubtKind } from "#reading/model/doubt";
 import { withoutSyntaxComments } from "#reading/publishing/comments";
 import { findDoubts, passesGate } from "#reading/publishing/gate";
-import { withoutPrivateTags } from "#reading/publishing/privacy";
+import { hasPrivateTag, withoutPrivateTags } from "#reading/publishing/privacy";
+import { opensRange, rangeTag } from "#reading/publishing/wide-marks";
 
 /** 0-based lines. `end` is exclusive. */
 export type Extent = Pick<Block, "start" | "end">;
@@ -68,16 +69,24 @@ export function reachInYaml(lines: readonly string[], line: number, limit: numbe
   return isFlowEntry ? known("This entry", field) : unknown(lines, { "This field": field, "This entry": entry });
 }
 
-const rangeMark = /<!--|%%|#private[\s/:_-]+(?:start|begin|end|stop)\b/i;
-const rangeEnd = /(?:<!--|%%)\W*(?:\/|(?:end|stop)\b)|\b(?:end|stop)\W*(?:-->|%%)|#private[\s/:_-]+(?:end|stop)\b/i;
+const rangeMark = new RegExp(`<!--|%%|${rangeTag.source}`, "i");
+const rangeEnd =
+  /(?:<!--|%%)\W*(?:\/|(?:end|stop)\b)|\b(?:end|stop)\W*(?:-->|%%)|#private[\s/:_-]*(?:end|stop)\b|#(?:\/|(?:end|stop)[/_-]?)private/i;
 const rangeStart = /\b(?:start|begin)\b|(?:<!--|%%)\s*private\s*(?:-->|%%)/i;
+
+/** These raise no doubt themselves, but show that the author meant a tag to open a range. */
+const informalEnd =
+  /(?<![^\s<[({])\/private(?![\w/-])|(?<![\w-])end(?: of)?(?: the)?[ :_-]+private\b|\bprivate[ :_-]+ends?\b|(?<!\S)#(?:end|public)(?![\w-])/i;
+
+/** In a text with a range, no reach is known: a tag may be one end of the range, and a block may hold the other. */
+export const mayHaveRange = (source: string): boolean => opensRange(source) || informalEnd.test(source);
 
 /** Returns the line of the mark that may close what `line` opens, or -1. */
 function closingLine(lines: readonly string[], line: number): number {
   const text = lines[line] ?? "";
   const find = (test: (each: string) => boolean): number => lines.findIndex((each, at) => at > line && test(each));
   if (text.split("%%").length % 2 === 0) return find((each) => each.includes("%%"));
-  if (!rangeMark.test(text) || rangeEnd.test(text)) return -1;
+  if (!(rangeMark.test(text) || hasPrivateTag(text)) || rangeEnd.test(text)) return -1;
   let depth = 1;
   const step = (each: string): number => (rangeEnd.test(each) ? -1 : Number(rangeStart.test(each)));
   const paired = find((each) => rangeMark.test(each) && (depth += step(each)) === 0);
@@ -252,7 +261,8 @@ export function reachOf(source: string, line: number, kind: DoubtKind, isRemarks
   const hasLooseCode = nearby.some((each) => /\b(?:pass(?:word|code)|pin)\b/i.test(each) && passesGate(each));
   const label = ["item", "row", "paragraph"].includes(block.kind) ? `This ${block.kind}` : "This block";
   const isAlone = remark ? !rangeMark.test(lines[line] ?? "") : standsAlone(outline, line, kind);
-  if (isAlone && !isWorded && !hasOtherMark && !hasLooseCode) return known(remark ? "This remark" : label, own);
+  if (isAlone && !isWorded && !hasOtherMark && !hasLooseCode && !mayHaveRange(source))
+    return known(remark ? "This remark" : label, own);
 
   const closing = closingLine(lines, line);
   const above = previous?.kind === "heading" ? undefined : previous;

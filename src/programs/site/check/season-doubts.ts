@@ -23,9 +23,19 @@ import { remarksFileOf } from "#reading/remarks/attach-remarks";
 import { wholeFileNames } from "#reading/season/members-only";
 import { extractKeptLines } from "#reading/session/kept-lines";
 import type { SessionFile } from "#reading/session/session-file";
-import { type Doubt, fileDoubts, leftoverDoubt, lineDoubt, nameDoubts, roomDoubts, type StoredFile } from "./doubts";
+import {
+  type Doubt,
+  fileDoubts,
+  leftoverDoubt,
+  lineDoubt,
+  nameDoubts,
+  publicCopyDoubt,
+  roomDoubts,
+  type StoredFile,
+} from "./doubts";
 import { importedLineTest } from "./imported-lines";
 import { hiddenPointsIn, leftoverLines, linesOnPrivateSteps, privateAnchorTest } from "./leftovers";
+import { privateOriginalOf } from "./public-copies";
 import type { SeasonFolder } from "../read/read-season-folder";
 
 export const publishesMinutesOf = (season: Season, session: Session, now: number): boolean =>
@@ -153,7 +163,9 @@ export function seasonGate(stored: SeasonFolder, season: Season, notes: readonly
       .map(({ from }) => shown.slice(0, from).split("\n").length - 1)
       .concat(lines.flatMap((line, at) => (hasPrivateAnchor(line) ? at : [])))
       .filter((line) => !lines[line]?.includes(publicComment));
+    const original = privateOriginalOf(found, ignored);
     return [
+      ...(original ? [publicCopyDoubt(file, original.fileName)] : []),
       ...fileDoubts(file, own, shown),
       ...(mayPublish(season, "call-links") ? [] : roomDoubts(file)),
       ...[...new Set(linking)].map((line) =>

@@ -5,6 +5,7 @@ import type { LineDoubt } from "#reading/model/doubt";
 import { describeDoubt, findDoubts } from "#reading/publishing/gate";
 import { hasPrivateTag } from "#reading/publishing/privacy";
 import { mayBePrivateFile } from "#reading/publishing/private-files";
+import { rangeTag } from "#reading/publishing/wide-marks";
 import type { GroupPage } from "./page";
 import { readGroupPage } from "./read-page";
 
@@ -27,7 +28,8 @@ export function publicSource(written: string, file: string): PublicSource {
   const page = readGroupPage(written, "");
   const isSheet = !page.importReport.some(({ isProse }) => isProse) && !/^\s*[{[<]/.test(written);
   const marks = findMarks(written, isSheet);
-  const tagged = marks.flatMap(({ line, kind }) => (kind === "tag" && !rangeTag.test(lines[line] ?? "") ? line : []));
+  // Any tag may be one end of a range.
+  const tagged = rangeTag.test(written) ? [] : marks.flatMap(({ line, kind }) => (kind === "tag" ? line : []));
   const rows = isSheet ? entriesOf(page) : tableRowsOf(lines);
   const omitted = new Set(rows.filter((row) => row.some((line) => tagged.includes(line))).flat());
   const stops = marks.filter(({ line }) => !omitted.has(line)).map((mark) => describeDoubt(file, mark));
@@ -38,8 +40,6 @@ export function publicSource(written: string, file: string): PublicSource {
 
 const advice =
   "Nothing was imported. Only a tagged row is left out, so take any other private text out of the schedule.";
-
-const rangeTag = /#private[/_-]?(?:start|begin|end|stop)/i;
 
 /**
  * Web pages are full of comments, which the importer skips, so one counts only if it may mark the text around it. In

@@ -201,6 +201,8 @@ it.each([
   ["a comment in a cell", 2, "Date,Paper\n2094-01-05,Leases %% SECRET %%\n"],
   ["a header", 3, table("Club", "2027-01-12 | SECRET | Di").replace("Presenter", "#private")],
   ["a sheet's header", 1, "Date,Paper,Notes #private\n2094-01-05,Leases,SECRET\n"],
+  ["rows up to #/private", 2, "Date,Paper\n2094-01-05,A #private\n2094-01-12,SECRET\n2094-01-19,C #/private\n"],
+  ["rows up to #endprivate", 2, "Date,Paper\n2094-01-05,A #private\n2094-01-12,SECRET #endprivate\n"],
   ["a range of rows", 2, "Date,Paper\n#private/start,\n2094-01-12,SECRET\n#private/end,\n2094-01-05,Leases\n"],
   ["a worded mark", 5, `# Club\n\n${item}\n\n<!-- BEGIN PRIVATE NOTES -->\n${secretItem}\n<!-- END -->\n`],
   ["a JSON title", 1, '{"title": "SECRET #private", "sessions": [{"title": "Leases"}]}'],

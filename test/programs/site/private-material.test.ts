@@ -11,7 +11,7 @@ import {
   type ReadingCopy,
   withoutMeetings,
 } from "#programs/site/check/public-season";
-import { readSeasonFolder } from "#programs/site/read/read-season-folder";
+import { folderName, readSeasonFolder } from "#programs/site/read/read-season-folder";
 import { parse } from "#test/reading/session/session-text";
 import { clubFolder, type Files, readClub, reading, registry, season, session } from "./club-folder";
 import { folderWith, moveLosingNothing, paperRules } from "./publishable";
@@ -238,8 +238,9 @@ describe("a guide", () => {
     const guide = await publishableGuide(source, registry, [], paperRules);
     expect(guide.content).toMatchObject({ isListed: false, sessions: [{ id: "s1", number: 0 }] });
     expect(guide.disclosure()).toEqual({ published: [`The guide in ${folder}`, "1 question"], withheld: [] });
+    const place = `guides/${folderName(folder)}`;
     expect(guide.texts().filter(({ lines }) => lines.length > 0)).toEqual([
-      { place: folder, lines: ["Boats · tides", "Why?"] },
+      { place, page: `${place}/s1.html`, lines: ["Boats · tides", "Why?"] },
     ]);
   });
 });

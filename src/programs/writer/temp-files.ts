@@ -86,8 +86,8 @@ export function* claimLocks(disk: Disk, folder: string, names: readonly string[]
  * file, which may therefore be the only copy, even after a new file has taken the name.
  */
 function* isRedundant(disk: Disk, temp: string, target: string): Steps<boolean> {
-  const staged = decodeUnicode(yield* perform(disk, () => disk.read(temp)));
-  const present = decodeUnicode(yield* perform(disk, () => disk.read(target)));
+  const staged = decodeUnicode((yield* perform(disk, () => disk.read(temp))) ?? new Uint8Array());
+  const present = decodeUnicode((yield* perform(disk, () => disk.read(target))) ?? new Uint8Array());
   return staged.split(/\r?\n/).every((line) => present.includes(line));
 }
 

@@ -57,8 +57,8 @@ afterAll(() => {
   expect(requests, "requests from the workspace's code").toEqual([]);
 });
 
-// The compiler refuses `fetch`, so this request is one that only the page's security policy can stop.
-const attempt = `((call) => (call.open("GET", "http://127.0.0.1:${port}/"), call.send()))(new XMLHttpRequest())`;
+// The compiler allows `fetch` in a file that declares that name, so only the security policy stops this request.
+const attempt = `void ((fetch) => fetch), void fetch("http://127.0.0.1:${port}/").catch(() => {})`;
 const commit = template("two-phase-commit")
   .replace('title: "Two-phase commit"', 'title: "Our own commit"')
   .replace("init: () => (", `init: () => (${attempt}, `);

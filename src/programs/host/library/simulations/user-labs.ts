@@ -338,7 +338,11 @@ async function labFilesIn(folders: readonly vscode.Uri[], origin: FoundFile["ori
 async function guideFoldersIn(project: vscode.Uri): Promise<readonly vscode.Uri[]> {
   const root = vscode.Uri.joinPath(project, sessionsFolder);
   const folders = (await listFolder(root)).toSorted().map((name) => vscode.Uri.joinPath(root, name));
-  const hasGuide = await Promise.all(folders.map((folder) => exists(vscode.Uri.joinPath(folder, guideFileName))));
+  const hasGuide = await Promise.all(
+    folders.map((folder) =>
+      exists(vscode.Uri.joinPath(folder, guideFileName)).catch(ignoring("the next refresh looks again")),
+    ),
+  );
   return folders.filter((_, at) => hasGuide[at]);
 }
 

@@ -188,7 +188,8 @@ class Change {
         const stat = yield* stage(disk, file.temp, file.content ?? new Uint8Array(), file.permissions);
         if (!stat) return { reason: "locked", path: file.path };
         now = stat.mtime;
-        const [own, wanted] = [stat.permissions, file.permissions];
+        const own = stat.permissions;
+        const wanted = file.permissions;
         file.isInPlace ||= file.exists && file.keepsLinks && (own?.uid !== wanted?.uid || own?.gid !== wanted?.gid);
       }
     }

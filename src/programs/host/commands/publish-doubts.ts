@@ -84,7 +84,8 @@ export async function settleDoubts(
   await select(only);
   refuseUnsaved([uri]);
   const makePrivate = moves.length > 1 ? vscode.l10n.t("Make private…") : vscode.l10n.t("Make private");
-  const [declarePublic, all] = [vscode.l10n.t("This is public"), vscode.l10n.t("Move All Private Text")];
+  const declarePublic = vscode.l10n.t("This is public");
+  const all = vscode.l10n.t("Move All Private Text");
   const shown = (only ?? asPublic ?? moves[0])?.text;
   const differs = asPublic && asPublic.text !== shown;
   const detail = [

@@ -21,7 +21,8 @@ export interface MovedPassage {
 
 function passagesFrom(folder: string, fileName: string): readonly MovedPassage[] {
   const store = movedTextFileOf(fileName);
-  const [source, moved] = [fileName, store].map((name) => readTextSync(join(folder, name)));
+  const source = readTextSync(join(folder, fileName));
+  const moved = readTextSync(join(folder, store));
   if (source === undefined || moved === undefined) return [];
   return restorablePassages(source, moved).map(({ text, restored }) => ({
     path: join(folder, fileName),

@@ -1,7 +1,7 @@
 // Makes Git ignore a members-only folder. Three rules do so, because each can be absent:
 // - the folder's own .gitignore ignores itself, so no branch removes it, and it covers a repository made later;
 // - the repository's info/exclude outlasts the folder, and the tracked .gitignore that 0.14 put in it;
-// - a .gitignore beside the folder is committed, and covers a folder that somebody makes by hand in a clone.
+// - a .gitignore beside the folder is committed, and covers a folder that is created by hand in a clone.
 import { appendFileSync, existsSync, mkdirSync, statSync } from "node:fs";
 import { basename, dirname, join, relative, resolve, sep } from "node:path";
 import { ignoreFile, membersOnlyFolder } from "#reading/publishing/audience";

@@ -108,7 +108,7 @@ export async function keepVersions(
 
 export interface Restoration {
   readonly restored: readonly string[];
-  /** The files that have been written anew since the loss, each with the folder that holds its earlier text. */
+  /** The files that have been recreated since the loss, each with the folder that holds its earlier text. */
   readonly rewritten: readonly { readonly file: string; readonly versions: string }[];
 }
 

@@ -48,7 +48,8 @@ export function hidePrivateFiles(stored: SeasonFolder): Readonly<Record<"hidden"
     ...Object.keys(pages),
   ];
   const hidden = names.filter((name) => {
-    const [text, moved] = [read(name), read(movedTextFileOf(name))];
+    const text = read(name);
+    const moved = read(movedTextFileOf(name));
     if (text === "" || !(isSecret(name, text) || parts.some(({ fileName }) => fileName === name))) return false;
     // An older branch may still have a file that has been moved, and edited since.
     if (isPrivateFile(moved)) return false;

@@ -243,7 +243,8 @@ function filesPrivateElsewhere(stored: FileTexts, whole: FileTexts, entries: Rea
 export function storedChanges(onDisk: FileTexts, changed: FileTexts, { isImport = false } = {}): StoredChanges {
   const privateNames = wholeFileNames(onDisk);
   const stored = renamed(onDisk, privateNames);
-  const [recorded, known] = [parseRecord(stored.get(recordFile)), parseRecord(stored.get(ignored(recordFile)))];
+  const recorded = parseRecord(stored.get(recordFile));
+  const known = parseRecord(stored.get(ignored(recordFile)));
   const elsewhere = new Set([...recorded].filter((entry) => !known.has(entry)));
   const skipped = isImport ? filesPrivateElsewhere(stored, changed, elsewhere) : [];
   const whole = new Map([...changed].filter(([name]) => !skipped.includes(name)));
